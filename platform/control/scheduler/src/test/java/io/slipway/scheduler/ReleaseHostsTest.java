@@ -42,6 +42,7 @@ class ReleaseHostsTest {
 
     private final ReleaseCluster releases = new ReleaseCluster();
     private final TestCluster cluster = releases.cluster;
+    private String edgeHost = "lb";
     private boolean routes = true;
     private boolean reports = true;
     private String failure = "";
@@ -63,7 +64,7 @@ class ReleaseHostsTest {
             if (reports) {
                 proxies.report(
                         "edge",
-                        "lb",
+                        edgeHost,
                         ProxyKind.EDGE,
                         tasks,
                         new Proxies.About(task, List.of(), faults, List.of(new Proxies.Backends("/web", failure))));
@@ -206,6 +207,15 @@ class ReleaseHostsTest {
         releases.live(WEB, PREVIEW.replace("}}", ",'HAPROXY_0_PATH':'/new','HAPROXY_0_REDIRECT_TO_HTTPS':'true'}}"));
         assertThat(urls("/preview")).containsExactly("https://shop.test/new");
         releases.live(WEB.replace("Shop", "old"), PREVIEW);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.0.0.21,https://shop.test/", "127.0.0.2,http://shop.test:8080/"})
+    void aLoginLeadsToHttpsUnlessEdgeIsOnLoopback(String agent, String url) {
+        edgeHost = agent;
+        startEdge();
+        releases.live(WEB.replace("}}", ",'HAPROXY_0_LOGIN':'key'},'secrets':{'key':{'source':'key'}}}"));
+        assertThat(urls("/web")).containsExactly(url);
     }
 
     @Test

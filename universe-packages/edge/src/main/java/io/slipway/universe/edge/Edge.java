@@ -268,7 +268,12 @@ final class Edge {
         Map<String, Fault> faults = new TreeMap<>();
         for (Route route : routes.all()) {
             String app = route.service().startsWith("/") ? route.service() : ""; // a deployment group has several
-
+            if (front.locksOut(route)) {
+                faults.put(
+                        "nobody can log in to " + route.service() + " at port " + route.port()
+                                + ", because a login needs HTTPS; give it a host name in 'hosts'",
+                        new Fault(FaultCode.OTHER, app));
+            }
             front.uncertified(route, routes.all()).stream()
                     .map(Route.Rule::host)
                     .forEach(host -> faults.put(

@@ -54,9 +54,9 @@ final class Environment {
     }
 
     static Front front() {
-        String address = get("EDGE_ADDRESS", "*");
+        List<String> addresses = Settings.addresses(Environment::get);
         return new Front(
-                address.equals(Front.ALL) && !hasIpv6() ? "*" : address,
+                addresses.contains(Front.ALL) && !hasIpv6() ? List.of("*") : addresses,
                 Integer.parseInt(get("EDGE_HTTP_PORT", "80")),
                 Integer.parseInt(get("EDGE_HTTPS_PORT", "443")),
                 List.of(),

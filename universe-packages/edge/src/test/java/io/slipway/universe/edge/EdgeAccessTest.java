@@ -24,6 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who gets in, and the handover between two instances, with a real HAProxy on loopback. */
 @Needs(Need.HAPROXY)
@@ -43,9 +45,11 @@ class EdgeAccessTest extends EdgeFixture {
                 List.of(new Grants.Secret(app.id(), app.configuredAt(), "key", login, problem)), Map.of(), "");
     }
 
-    @Test
-    void asksForNoPasswordWhileItLacksTheCertificate() throws IOException, InterruptedException {
-        App web = app("/web", "VHOST=a;LOGIN=key;REDIRECT_TO_HTTPS=true", backend("web"));
+    @ParameterizedTest
+    @ValueSource(strings = {"", ";REDIRECT_TO_HTTPS=true", ";REDIRECT_TO_HTTPS=false"})
+    void asksForNoPasswordWhileItLacksTheCertificate(String tls) throws IOException, InterruptedException {
+        int port = Ports.free();
+        App web = app("/web", "VHOST=a;LOGIN=key;PORT=" + port + tls, backend("web"));
         grant(web, "", List.of("ann:sesame"), List.of());
         route(web);
 
@@ -54,10 +58,38 @@ class EdgeAccessTest extends EdgeFixture {
                         .startsWith("HTTP/1.1 503")
                         .contains("no certificate")
                         .doesNotContainIgnoringCase("www-authenticate"));
+        assertThat(List.of(get(port, "a", "/"), get(port, "a", "/", basic("ann:sesame"))))
+                .allSatisfy(answer -> assertThat(answer)
+                        .startsWith("HTTP/1.1 403")
+                        .contains("Use its host name")
+                        .doesNotContainIgnoringCase("www-authenticate"));
+    }
+
+    @Test
+    void saysThatALoginWithoutAHostLocksEverybodyOut() throws IOException, InterruptedException {
+        App web = app("/web", "LOGIN=key;PORT=" + Ports.free(), backend("web"));
+        grant(web, "", List.of("ann:sesame"), List.of());
+        edge.takeApps(List.of(web), grants);
+
+        assertThat(edge.state().problems()).singleElement().asString().contains("nobody can log in to /web");
+    }
+
+    @Test
+    void aLoginBehindAProxyLeadsToHttpsAlsoOnLoopback() throws IOException, InterruptedException {
+        configure(Map.of("HOST", "127.0.0.1", "EDGE_TRUSTED_PROXIES", "127.0.0.1"));
+        App web = app("/web", "VHOST=a;LOGIN=key", backend("web"));
+        grant(web, "", List.of("ann:sesame"), List.of());
+        route(web);
+
+        assertThat(get(http, "a", "/x")).startsWith("HTTP/1.1 301").contains("https://a/x");
+        assertThat(get(http, "a", "/", "X-Forwarded-Proto: https")).startsWith("HTTP/1.1 401");
+        assertThat(get(http, "a", "/", "X-Forwarded-Proto: https", basic("ann:sesame")))
+                .endsWith("web / [https]");
     }
 
     @Test
     void aLoginHoldsAtHostAndPortAndNeverReachesTheTask() throws IOException, InterruptedException {
+        configure(Map.of("HOST", "127.0.0.1"));
         int port = Ports.free();
         App web = app("/web", "VHOST=a;LOGIN=key;PORT=" + port, backend("web"));
         servers.get(0).createContext("/login", exchange -> {

@@ -64,7 +64,14 @@ abstract class EdgeFixture {
 
     void configure(Map<String, String> variables) throws IOException, InterruptedException {
         edge = new Edge(
-                new Front("127.0.0.1", http, https, List.of(), Set.of(), "", Settings.read(variables::getOrDefault)),
+                new Front(
+                        List.of("127.0.0.1"),
+                        http,
+                        https,
+                        List.of(),
+                        Set.of(),
+                        "",
+                        Settings.read(variables::getOrDefault)),
                 "external",
                 haproxy,
                 Map.of());

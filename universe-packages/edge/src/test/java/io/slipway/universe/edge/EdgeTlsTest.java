@@ -76,7 +76,7 @@ class EdgeTlsTest extends EdgeFixture {
         int port = Ports.free();
         Edge server = new Edge(
                 new Front(
-                        "127.0.0.1",
+                        List.of("127.0.0.1"),
                         Ports.free(),
                         port,
                         List.of(),

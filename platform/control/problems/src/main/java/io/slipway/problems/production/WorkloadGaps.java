@@ -87,7 +87,6 @@ final class WorkloadGaps {
                                 edge(facts, spec),
                                 address(facts, spec),
                                 healthCheck(spec),
-                                plainLogin(spec),
                                 plainRegistry(facts, spec),
                                 login(facts, spec),
                                 confinement(facts, spec))
@@ -135,20 +134,6 @@ final class WorkloadGaps {
         }
         String cause = "the tokens of its users cross the network in plain text";
         return Optional.of(updating(facts, spec, "plain-registry", cause, " --set security.own-certificate=true"));
-    }
-
-    private static Optional<Gap> plainLogin(RunSpec spec) {
-        return spec.labels().keySet().stream()
-                .filter(label -> label.matches("HAPROXY_[0-9]+_LOGIN"))
-                .filter(label -> !spec.labels()
-                        .getOrDefault(label.replace("LOGIN", "REDIRECT_TO_HTTPS"), "")
-                        .matches("(?i)[ty].*"))
-                .findFirst()
-                .map(any -> Gap.of(
-                        "plain-login",
-                        spec.id().toString(),
-                        "edge asks for its password over plain HTTP too; add 'tls: true' to its file first",
-                        "slipway deploy -f FILE"));
     }
 
     /** A gap that options of a package close. The next run of its folder would undo a change by hand. */

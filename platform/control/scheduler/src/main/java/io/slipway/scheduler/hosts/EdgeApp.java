@@ -30,14 +30,20 @@ record EdgeApp(AppDefinition app, List<Proxies.EdgeReport> reports) {
         return reports.stream().anyMatch(route::isDeniedBy);
     }
 
+    private boolean isOnLoopback() {
+        return reports.stream()
+                .allMatch(report -> setting("EDGE_ADDRESS", report.host()).matches("localhost|127(\\.[0-9]+){3}|::1"));
+    }
+
     /** Behind another proxy, clients do not use the ports at which edge listens. */
     String url(HostRoute route) {
         boolean proxied = !setting("EDGE_TRUSTED_PROXIES", "").isEmpty();
-        String usual = route.toHttps() ? "443" : "80";
-        String port = route.toHttps()
+        boolean https = route.toHttps() || (route.hasLogin() && (proxied || !isOnLoopback()));
+        String usual = https ? "443" : "80";
+        String port = https
                 ? setting(proxied ? "EDGE_PROXY_HTTPS_PORT" : "EDGE_HTTPS_PORT", usual)
                 : proxied ? usual : setting("EDGE_HTTP_PORT", usual);
-        return (route.toHttps() ? "https://" : "http://")
+        return (https ? "https://" : "http://")
                 + route.host()
                 + (port.equals(usual) ? "" : ":" + port)
                 + (route.path().isEmpty() ? "/" : route.path());

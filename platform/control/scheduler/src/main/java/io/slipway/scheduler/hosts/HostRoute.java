@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param port the index of the app's port
  * @param path empty for any
  * @param groups of the load balancers that are to serve it
+ * @param hasLogin whether edge asks for a password
  * @param passesTls whether its tasks end TLS themselves
  */
 public record HostRoute(
@@ -31,6 +32,7 @@ public record HostRoute(
         String path,
         List<String> groups,
         boolean toHttps,
+        boolean hasLogin,
         boolean passesTls) {
     /** Edge refuses a port with more. */
     private static final int PER_PORT_MAX = 1000;
@@ -71,6 +73,7 @@ public record HostRoute(
                                 path.equals("/") ? "" : path,
                                 groups,
                                 toHttps,
+                                !label.apply("LOGIN").isEmpty(),
                                 passesTls)))
                 .limit(PER_PORT_MAX)
                 .distinct();

@@ -283,11 +283,15 @@ final class ConfigText {
             line("http-request return status 503 content-type text/plain string \"This host needs a login, and has no"
                     + " certificate for HTTPS yet.\\n\" if !secure " + IS_UNCERTIFIED);
         }
-        if (options.toHttps()) {
+        if (front.wantsHttps(options)) {
             line("http-request redirect code 301 location https://%[var(txn.host)]"
                     + (front.publicHttpsPort() == 443 ? "" : ":" + front.publicHttpsPort())
                     + "%[pathq] if !secure { var(txn.host) -m found }"
                     + (uncertified.isEmpty() ? "" : " !" + IS_UNCERTIFIED));
+        }
+        if (options.login().isPresent() && !front.settings().local()) { // at a service port
+            line("http-request return status 403 content-type text/plain string \"This app needs a login, and so"
+                    + " HTTPS. Use its host name.\\n\" if !secure");
         }
         options.login().ifPresent(this::login);
         line("http-request set-header X-Forwarded-For %[src]");

@@ -10,10 +10,17 @@ import java.util.stream.Stream;
  *
  * @param taskAuthority the certificates that those of tasks are signed by, as PEM; may be empty
  * @param reuses whether a connection to a task carries several requests
+ * @param local whether all its clients are on this machine, so that passwords need no TLS
  * @param floats whether it has a floating address, and so runs as root
  */
 public record Settings(
-        Proxies proxies, Timeouts timeouts, boolean accessLog, String taskAuthority, boolean reuses, boolean floats) {
+        Proxies proxies,
+        Timeouts timeouts,
+        boolean accessLog,
+        String taskAuthority,
+        boolean reuses,
+        boolean local,
+        boolean floats) {
 
     /**
      * The proxies in front.
@@ -45,7 +52,25 @@ public record Settings(
                 Boolean.parseBoolean(variable.apply("EDGE_ACCESS_LOG", "false")),
                 variable.apply("EDGE_TASK_CA", ""),
                 Boolean.parseBoolean(variable.apply("EDGE_REUSE", "true")),
+                addresses(variable).stream().allMatch(Settings::isLoopback)
+                        && variable.apply("EDGE_TRUSTED_PROXIES", "").isEmpty(),
                 !variable.apply("EDGE_FLOATING_ADDRESS", "").isEmpty());
+    }
+
+    /** Where it listens. Clients on a laptop use {@code localhost}, or the address of the agent. */
+    public static List<String> addresses(BinaryOperator<String> variable) {
+        String chosen = variable.apply("EDGE_ADDRESS", "");
+        String agent = variable.apply("HOST", "");
+        if (chosen.isEmpty() && isLoopback(agent)) {
+            return Stream.of("127.0.0.1", agent.replace("localhost", "127.0.0.1"))
+                    .distinct()
+                    .toList();
+        }
+        return List.of(chosen.isEmpty() ? Front.ALL : chosen);
+    }
+
+    private static boolean isLoopback(String address) {
+        return address.matches("localhost|127(\\.[0-9]+){3}|::1");
     }
 
     private static Duration seconds(String text) {
