@@ -190,7 +190,8 @@ class LevelThreeStateTest {
                         Cidr.parse("10.200.0.0/14"),
                         1500,
                         false,
-                        List.of(Cidr.parse("192.0.2.0/24"))));
+                        List.of(Cidr.parse("192.0.2.0/24")),
+                        Optional.empty()));
         assertThat(further.network.peers())
                 .extracting(Peer::host, Peer::subnet)
                 .containsExactly(tuple(AGENT, Cidr.parse("10.200.0.0/24")));

@@ -4,12 +4,11 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.client.json.Json;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
+import io.slipway.installer.inventory.PortText;
 import io.slipway.installer.plan.Firewall;
 import io.slipway.runtime.text.Cidr;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,9 +19,6 @@ import picocli.CommandLine.Parameters;
         description = {"Prints a script that sets up ufw or firewalld on a host.", "Connects to no host."},
         footer = {"%nExamples:", "  slipway install firewall 10.0.0.11 --network 10.0.0.0/24"})
 final class FirewallCommand extends PhaseCommand {
-    private static final Pattern PORTS = Pattern.compile("([1-9][0-9]{0,4})(?:-([1-9][0-9]{0,4}))?(?:/tcp|/udp)?");
-    private static final int PORT_MAX = 65_535;
-
     @Parameters(paramLabel = "HOST", description = "A host in cluster.yaml.")
     private String address = "";
 
@@ -43,16 +39,6 @@ final class FirewallCommand extends PhaseCommand {
         super(context);
     }
 
-    private static boolean isPorts(String text) {
-        Matcher found = PORTS.matcher(text);
-        if (!found.matches()) {
-            return false;
-        }
-        int first = Integer.parseInt(found.group(1));
-        int last = found.group(2) == null ? first : Integer.parseInt(found.group(2));
-        return last <= PORT_MAX && (found.group(2) == null || first < last);
-    }
-
     @Override
     void run() {
         for (String network : networks) {
@@ -61,7 +47,7 @@ final class FirewallCommand extends PhaseCommand {
             }
         }
         for (String ports : published) {
-            if (!isPorts(ports)) {
+            if (!PortText.isValid(ports)) {
                 throw CommandException.usage(
                         "--open " + ports + ": expected ports such as 8443, 3478/udp or 9000-9010");
             }

@@ -65,9 +65,10 @@ public final class ClusterYamlTemplate {
         text.append("# docker: true\n# dns: true\n# haproxy: true\n\n");
         text.append("# What `slipway install` applies at its end, such as edge, teams, backups and receivers:\n");
         text.append("# folder: cluster\n\n");
-        text.append("# A new cluster gets a container network and closed teams (docs/cluster/network-setup.md):\n");
+        text.append(
+                "# A new cluster gets an encrypted network, closed teams and ports (docs/cluster/network-setup.md):\n");
         text.append("# network-range: 10.200.0.0/14\n");
-        text.append("# network-wireguard: true\n\n");
+        text.append("# open-ports: [8443]\n\n");
         text.append("# Proxy through which agents fetch artefacts:\n");
         text.append("# http-proxy: http://proxy.example:3128\n");
         text.append("# https-proxy: http://proxy.example:3128\n");

@@ -175,11 +175,25 @@ public final class InventoryReader {
                         Key.NETWORK_MTU,
                         named -> values.whole(named.name(), named.value(), NetworkSettings.LEAST_MTU, 9000, 1500)),
                 flag(Key.NETWORK_WIREGUARD),
-                text(
-                                Key.NETWORK_TEAMS,
-                                off ? "open with 'network: false'" : Key.NETWORK_TEAMS.expected(),
-                                text -> text.matches(off ? "open" : "open|report|closed"))
-                        .map(NetworkSettings.Teams::of));
+                mode(Key.NETWORK_TEAMS, off),
+                mode(Key.NETWORK_PORTS, off),
+                value(
+                        Key.OPEN_PORTS,
+                        any -> texts(Key.OPEN_PORTS, Key.OPEN_PORTS.expected(), InventoryReader::isPorts).stream()
+                                .distinct()
+                                .toList()));
+    }
+
+    private Optional<NetworkSettings.Teams> mode(Key key, boolean off) {
+        return text(
+                        key,
+                        off ? "open with 'network: false'" : key.expected(),
+                        text -> text.matches(off ? "open" : "open|report|closed"))
+                .map(NetworkSettings.Teams::of);
+    }
+
+    private static boolean isPorts(String text) {
+        return !text.contains("/") && PortText.isValid(text);
     }
 
     private static boolean isRange(String text) {

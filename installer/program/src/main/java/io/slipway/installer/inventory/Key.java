@@ -187,8 +187,8 @@ public enum Key {
             "network",
             "",
             "true or false",
-            "on in a new cluster whose hosts allow it; otherwise unchanged",
-            "Whether each container gets an address that works on all agents."),
+            "`true` in a new cluster; otherwise unchanged",
+            "Whether each container gets an address that works on all agents. Without it, teams and ports are open."),
     NETWORK_RANGE(
             "network-range",
             "",
@@ -201,7 +201,7 @@ public enum Key {
             "network-wireguard",
             "",
             "true or false",
-            "`false`",
+            "`true` in a new cluster; otherwise unchanged",
             "Whether WireGuard encrypts the tunnel between the agents."),
     NETWORK_TEAMS(
             "network-teams",
@@ -209,6 +209,18 @@ public enum Key {
             "open, report or closed",
             "`closed` in a new cluster with network and login; otherwise unchanged",
             "Whether connections to the tasks of another team are allowed, reported or refused."),
+    NETWORK_PORTS(
+            "network-ports",
+            "",
+            "open, report or closed",
+            "`closed` in a new cluster with network; otherwise unchanged",
+            "Whether connections from outside the cluster to the ports of tasks are allowed, reported or refused."),
+    OPEN_PORTS(
+            "open-ports",
+            "",
+            "ports such as 8443 or 9000-9010",
+            "none",
+            "Ports of all agents that machines outside may connect to, with TCP and UDP. Closed teams stay closed."),
     RESOLVERS(
             "resolvers",
             "resolvers",

@@ -9,16 +9,26 @@ import java.util.stream.Stream;
  * Some or all settings of the container network: those of {@code cluster.yaml}, of a cluster, or of a change. Pure.
  *
  * @param mtu of the hosts' network
+ * @param ports what happens to a connection from outside the cluster to a task
+ * @param openPorts those that are open to the outside on all agents, such as 8443 or 9000-9010
  */
 public record NetworkSettings(
         Optional<Boolean> on,
         Optional<String> range,
         Optional<Integer> mtu,
         Optional<Boolean> wireguard,
-        Optional<Teams> teams) {
+        Optional<Teams> teams,
+        Optional<Teams> ports,
+        Optional<List<String>> openPorts) {
     /** No setting. */
     public static final NetworkSettings NONE = new NetworkSettings(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     /** The UDP port of the tunnel between agents. */
     public static final int VXLAN_PORT = 4799;
@@ -29,7 +39,7 @@ public record NetworkSettings(
     /** The lowest MTU of the hosts' network that the tunnel accepts. */
     public static final int LEAST_MTU = 1280;
 
-    /** What happens to a connection from one team to another. */
+    /** What happens to a connection from one team to another, or from outside to a task. */
     public enum Teams {
         /** It is allowed. */
         OPEN,
@@ -66,12 +76,28 @@ public record NetworkSettings(
 
     /** The same with the network on or off. */
     public NetworkSettings switched(boolean value) {
-        return new NetworkSettings(Optional.of(value), range, mtu, wireguard, teams);
+        return new NetworkSettings(Optional.of(value), range, mtu, wireguard, teams, ports, openPorts);
     }
 
     /** The same with another setting for teams, or without one. */
     public NetworkSettings withTeams(Optional<Teams> value) {
-        return new NetworkSettings(on, range, mtu, wireguard, value);
+        return new NetworkSettings(on, range, mtu, wireguard, value, ports, openPorts);
+    }
+
+    /** The same with another setting for ports, or without one. */
+    public NetworkSettings withPorts(Optional<Teams> value) {
+        return new NetworkSettings(on, range, mtu, wireguard, teams, value, openPorts);
+    }
+
+    /** The same with another tunnel. */
+    public NetworkSettings withTunnel(
+            Optional<String> otherRange, Optional<Integer> otherMtu, Optional<Boolean> encrypted) {
+        return new NetworkSettings(on, otherRange, otherMtu, encrypted, teams, ports, openPorts);
+    }
+
+    /** Only those that say who may connect. */
+    public NetworkSettings filter() {
+        return without(new NetworkSettings(on, range, mtu, wireguard, NONE.teams, NONE.ports, NONE.openPorts));
     }
 
     /** These settings, and of the others those that are missing here. */
@@ -81,7 +107,9 @@ public record NetworkSettings(
                 range.or(other::range),
                 mtu.or(other::mtu),
                 wireguard.or(other::wireguard),
-                teams.or(other::teams));
+                teams.or(other::teams),
+                ports.or(other::ports),
+                openPorts.or(other::openPorts));
     }
 
     /** Those of these settings that differ from the others. */
@@ -91,7 +119,9 @@ public record NetworkSettings(
                 unless(range, other.range),
                 unless(mtu, other.mtu),
                 unless(wireguard, other.wireguard),
-                unless(teams, other.teams));
+                unless(teams, other.teams),
+                unless(ports, other.ports),
+                unless(openPorts, other.openPorts));
     }
 
     private static <T> Optional<T> unless(Optional<T> value, Optional<T> same) {
@@ -105,7 +135,9 @@ public record NetworkSettings(
                         line(Key.NETWORK_RANGE, range),
                         line(Key.NETWORK_MTU, mtu),
                         line(Key.NETWORK_WIREGUARD, wireguard),
-                        line(Key.NETWORK_TEAMS, teams.map(Teams::text)))
+                        line(Key.NETWORK_TEAMS, teams.map(Teams::text)),
+                        line(Key.NETWORK_PORTS, ports.map(Teams::text)),
+                        line(Key.OPEN_PORTS, openPorts))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /** The network as the first master that responds has it. */
 public record MastersNetwork(TunnelledCluster cluster, List<HostSpec> masters) implements RunningNetwork {
     /** The leader answers when the agents have followed and tried the tunnel. */
-    private static final Duration ANSWER = Duration.ofMinutes(3);
+    public static final Duration ANSWER = Duration.ofMinutes(3);
 
     @Override
     public NetworkSettings settings() {
@@ -28,7 +28,11 @@ public record MastersNetwork(TunnelledCluster cluster, List<HostSpec> masters) i
                     status.get("range").text(),
                     Optional.of((int) status.get("mtu").number(0)),
                     Optional.of(status.get("wireguard").flag(false)),
-                    status.get("teams").text().map(NetworkSettings.Teams::of));
+                    status.get("teams").text().map(NetworkSettings.Teams::of),
+                    status.get("ports").text().map(NetworkSettings.Teams::of),
+                    status.get("ports")
+                            .text()
+                            .map(any -> status.get("openPorts").texts()));
         } catch (HostException | ClientException | CredentialsException | RolloutException e) {
             return NetworkSettings.NONE; // the rollout and postflight report such masters
         }
@@ -42,6 +46,8 @@ public record MastersNetwork(TunnelledCluster cluster, List<HostSpec> masters) i
         change.mtu().ifPresent(mtu -> fields.put("mtu", Json.of(mtu)));
         change.wireguard().ifPresent(wireguard -> fields.put("wireguard", Json.of(wireguard)));
         change.teams().ifPresent(teams -> fields.put("teams", Json.of(teams.text())));
+        change.ports().ifPresent(ports -> fields.put("ports", Json.of(ports.text())));
+        change.openPorts().ifPresent(open -> fields.put("openPorts", Json.texts(open)));
         cluster.waiting(ANSWER).answering(masters).network().change(Json.object(fields));
     }
 

@@ -69,7 +69,9 @@ record NetworkChecks(Inventory inventory, Map<HostSpec, Facts> facts) {
                         "network kernel",
                         none(lacks.all("no-module")),
                         "vxlan, br_netfilter, and wireguard if it is used",
-                        "install the kernel's modules; wireguard-go can replace that of WireGuard"),
+                        lacks.all("no-module").equals(List.of("wireguard"))
+                                ? "install the kernel's module or wireguard-go, or set 'network-wireguard: false'"
+                                : "install the kernel's modules"),
                 judge(
                         host,
                         "network programs",

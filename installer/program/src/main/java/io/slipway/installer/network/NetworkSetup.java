@@ -28,15 +28,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The container network in one run of the installer: {@link #check} decides, {@link #prepare} runs before daemons are
- * changed, and {@link #apply} afterwards. What {@code cluster.yaml} asks for must work; a default that cannot is given
- * up with a warning. Used by one thread.
+ * changed, and {@link #apply} afterwards. Defaults must work like all that {@code cluster.yaml} asks for.
+ * Used by one thread.
  */
 public final class NetworkSetup {
     private static final NetworkSettings NONE = NetworkSettings.NONE;
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final int REFUSED = 409;
     private static final int ATTEMPTS = 5;
-    private static final String STAYS_OFF = "otherwise the container network stays off, and teams stay open";
 
     private final Setting setting;
     private final NetworkMemory memory;
@@ -47,7 +46,6 @@ public final class NetworkSetup {
     private NetworkSettings change = NONE;
     private List<HostSpec> joining = List.of();
     private boolean names;
-    private String givenUp = "";
 
     /** @param notes gets progress messages and warnings */
     public record Setting(
@@ -111,13 +109,16 @@ public final class NetworkSetup {
         if (!situation.fresh()) {
             defaults = memory.defaults();
         } else if (isRequired() || !local) {
-            defaults = NONE.switched(true).withTeams(Optional.of(Teams.CLOSED).filter(any -> situation.secured()));
+            defaults = NONE.switched(true)
+                    .withTunnel(Optional.empty(), Optional.empty(), Optional.of(true))
+                    .withTeams(Optional.of(Teams.CLOSED).filter(any -> situation.secured()))
+                    .withPorts(Optional.of(Teams.CLOSED));
         }
         NetworkSettings asked = wish.without(memory.applied());
         if (!asked.or(defaults).or(current).on().orElse(true)) {
             defaults = NONE;
             // The keys of the tunnel count when it is next switched on.
-            asked = NONE.switched(false).withTeams(asked.teams());
+            asked = asked.filter().switched(false);
         }
         change = asked.or(defaults).without(current);
     }
@@ -127,28 +128,26 @@ public final class NetworkSetup {
         return wish.isOn() || wish.separatesTeams() || wish.usesWireguard();
     }
 
-    private boolean mayGiveUp() {
-        return !isRequired() && !defaults.equals(NONE);
-    }
-
     private Optional<Finding> refusal(Situation situation) {
         if (change.separatesTeams() && !situation.secured()) {
             return error("it has no login, and so no teams", "a login", "remove network-teams");
         }
-        if (change.separatesTeams() && !change.or(current).on().orElse(true)) {
+        boolean guardsPorts = change.ports().orElse(Teams.OPEN) != Teams.OPEN;
+        if ((change.separatesTeams() || guardsPorts) && !change.or(current).on().orElse(true)) {
             return error(
                     "the container network is off",
-                    "on, for network-teams",
+                    "on, for network-teams and network-ports",
                     "set 'network: true', or run 'slipway network on'");
         }
-        if (change.teams().equals(Optional.of(Teams.CLOSED))
-                && current.teams().equals(Optional.of(Teams.OPEN))
+        boolean teams = closesUnwatched(change.teams(), current.teams());
+        if ((teams || closesUnwatched(change.ports(), current.ports()))
                 && defaults.equals(NONE)
                 && setting.network().hasTasks()) {
+            String what = teams ? "teams" : "ports";
             return error(
-                    "tasks run, and may use other teams",
-                    "a report before teams are closed",
-                    "deploy 'network-teams: report' first, and read 'slipway network refused'");
+                    teams ? "tasks run, and may use other teams" : "tasks run, and may have clients outside",
+                    "a report before " + what + " are closed",
+                    "deploy 'network-" + what + ": report' first, and read 'slipway network refused'");
         }
         return Optional.empty();
     }
@@ -160,7 +159,7 @@ public final class NetworkSetup {
     /** While the tunnel stays as it is, only new agents are checked. */
     private List<Finding> survey(Map<HostSpec, Facts> facts) {
         NetworkChecks checks = new NetworkChecks(setting.inventory(), facts);
-        boolean all = !change.withTeams(Optional.empty()).equals(NONE);
+        boolean all = !change.equals(change.filter());
         List<HostSpec> hosts = facts.entrySet().stream()
                 .filter(host -> all
                         || (host.getKey().runsTasks()
@@ -168,22 +167,22 @@ public final class NetworkSetup {
                 .map(Map.Entry::getKey)
                 .toList();
         NetworkSettings wanted = change.isOn()
-                ? new NetworkSettings(
-                        change.on(),
+                ? change.withTunnel(
                         Optional.of(wish.range().orElseGet(() -> checks.freeRange(current.range()))),
                         wish.mtu(),
-                        wish.or(current).wireguard(),
-                        change.teams())
+                        wish.or(defaults).or(current).wireguard())
                 : change.or(current);
         NetworkSurvey survey = NetworkSurvey.of(setting.fleet(), checks, hosts, wanted);
         List<Finding> found = new ArrayList<>(survey.findings());
-        Optional<Finding> fault =
-                found.stream().filter(one -> one.severity() == Severity.ERROR).findFirst();
-        if (fault.isPresent() && change.isOn() && mayGiveUp()) {
-            giveUp(text(fault.get()));
-            found.replaceAll(one -> one.severity() == Severity.ERROR ? NetworkChecks.warning(one, STAYS_OFF) : one);
-            return found;
-        }
+        found.replaceAll(one -> one.severity() == Severity.ERROR
+                ? new Finding(
+                        one.host(),
+                        one.check(),
+                        one.severity(),
+                        one.found(),
+                        one.expected(),
+                        one.remedy() + otherwise())
+                : one);
         joining = hosts.stream().filter(HostSpec::runsTasks).toList();
         change = change.isOn() ? survey.settings() : change;
         if (change.isOn()
@@ -195,16 +194,6 @@ public final class NetworkSetup {
         return found;
     }
 
-    private static String text(Finding one) {
-        return one.host() + ", " + one.check() + ": " + one.found() + " (expected: " + one.expected() + "); "
-                + one.remedy();
-    }
-
-    private void giveUp(String why) {
-        givenUp = why;
-        change = NONE;
-    }
-
     /**
      * Saves the decision, and gives the agents that join the network its programs.
      *
@@ -214,11 +203,10 @@ public final class NetworkSetup {
         memory.save(memory.applied(), defaults);
         Optional<String> fault =
                 provide(joining.stream().filter(host -> !failed.contains(host)).toList(), change.or(current));
-        if (fault.isPresent() && !(change.isOn() && mayGiveUp())) {
+        if (fault.isPresent()) {
             throw new RolloutException(
-                    "no daemon was changed, because the container network cannot work on " + fault.get());
+                    "no daemon was changed, because the container network cannot work on " + fault.get() + otherwise());
         }
-        fault.ifPresent(this::giveUp);
         if (names) {
             memory.saveNames();
         }
@@ -256,7 +244,7 @@ public final class NetworkSetup {
     /**
      * Gives the masters what {@link #check} has decided; nothing if that was not called.
      *
-     * @throws RolloutException if something that {@code cluster.yaml} asks for does not work
+     * @throws RolloutException if it does not work
      */
     public void apply() {
         if (findings == null) {
@@ -269,31 +257,37 @@ public final class NetworkSetup {
         if (!change.isOn()) {
             change = change.without(current);
         }
-        NetworkSettings tunnel = change.withTeams(change.teams().filter(teams -> teams == Teams.OPEN));
+        if (current.teams().isPresent()
+                && current.ports().isEmpty()
+                && wish.ports().isEmpty()) {
+            change = change.withPorts(Optional.empty()); // the archive has a release that cannot close them
+        }
+        NetworkSettings filter = change.on().orElse(true) ? change.filter() : NONE;
         try {
-
-            send(tunnel);
-            memory.save(wish.withTeams(memory.applied().teams()), NONE.withTeams(defaults.teams()));
-
-            if (change.separatesTeams()) {
-                separateTeams();
-            }
+            send(change.without(filter));
+            memory.save(wish.without(wish.filter()).or(memory.applied().filter()), defaults.filter());
+            send(NONE.withTeams(reportFirst(filter.teams(), current.teams()))
+                    .withPorts(reportFirst(filter.ports(), current.ports())));
+            send(filter);
         } catch (ClientException e) {
-            if (e.status() != REFUSED || !mayGiveUp()) {
-                throw new RolloutException("the masters did not change the network: " + e.getMessage());
-            }
-            giveUp(String.valueOf(e.getMessage()));
+            throw new RolloutException("the masters did not change the network: " + e.getMessage() + otherwise());
         }
         memory.save(wish, NONE);
         report();
     }
 
-    private void separateTeams() {
-        if (!current.separatesTeams() && change.teams().equals(Optional.of(Teams.CLOSED))) {
-            send(NONE.withTeams(Optional.of(Teams.REPORT)));
-        }
+    /** The masters only close what they have watched. */
+    private static Optional<Teams> reportFirst(Optional<Teams> next, Optional<Teams> now) {
+        return Optional.of(Teams.REPORT).filter(any -> closesUnwatched(next, now));
+    }
 
-        send(NONE.withTeams(change.teams()));
+    private static boolean closesUnwatched(Optional<Teams> next, Optional<Teams> now) {
+        return next.equals(Optional.of(Teams.CLOSED)) && now.equals(Optional.of(Teams.OPEN));
+    }
+
+    /** The end of an error while the network is about to be switched on. */
+    private String otherwise() {
+        return change.isOn() ? "; 'network: false' would leave teams and ports open instead" : "";
     }
 
     /** The masters also refuse because of an agent that has just started, and is too busy to answer in time. */
@@ -319,13 +313,6 @@ public final class NetworkSetup {
 
     private void report() {
         NetworkSettings now = setting.network().settings();
-        if (!givenUp.isEmpty()) {
-            setting.notes()
-                    .accept("warning: " + (now.isOn() ? "" : "the container network is off, and ")
-                            + "teams can reach each other's tasks: " + givenUp
-                            + "\nCorrect that, then deploy 'network: true', and with a login 'network-teams: closed'.");
-            return;
-        }
         if (!change.equals(NONE)) {
             setting.notes().accept("applied " + String.join(", ", change.lines()));
         }

@@ -72,12 +72,7 @@ record NetworkSurvey(NetworkSettings settings, List<Finding> findings, List<Find
             mtu = Math.min(mtu, largest);
         }
         return new NetworkSurvey(
-                new NetworkSettings(
-                        wanted.on(),
-                        wanted.range(),
-                        Optional.of(wanted.mtu().orElse(mtu)),
-                        wanted.wireguard(),
-                        wanted.teams()),
+                wanted.withTunnel(wanted.range(), Optional.of(wanted.mtu().orElse(mtu)), wanted.wireguard()),
                 findings,
                 checks.obstaclesToNames(lacks));
     }

@@ -53,7 +53,7 @@ class ClusterSchemaTest {
                                         .with("additionalProperties", false)
                                         .with("required", Json.texts(List.of("address"))));
             case MASTER_SETTINGS, AGENT_SETTINGS -> type("object", "null");
-            case NO_PROXY, INSECURE_REGISTRIES, RESOLVERS -> type("array", "string", "null");
+            case NO_PROXY, INSECURE_REGISTRIES, RESOLVERS, OPEN_PORTS -> type("array", "string", "null");
             default -> type(key.expected().equals("true or false") ? "boolean" : "integer", "string");
         };
     }

@@ -101,7 +101,8 @@ class NetworkSetupTest {
     /** Their clock runs while they probe, or refuse for good. */
     private static final class Masters implements RunningNetwork, Clock {
         private NetworkSettings settings = InventoryReader.readNetwork(
-                "{network: false, network-range: 10.200.0.0/14, network-mtu: 1500, network-wireguard: false, network-teams: open}");
+                "{network: false, network-range: 10.200.0.0/14, network-mtu: 1500, network-wireguard: false, network-teams: open,"
+                        + " network-ports: open, open-ports: []}");
         private final List<String> changes = new ArrayList<>();
         private List<String> problems = List.of();
         private String killedAt = "";
@@ -200,9 +201,16 @@ class NetworkSetupTest {
     }
 
     @Test
-    void aNewClusterGetsTheNetworkClosedTeamsAndNamesInContainers() {
+    void aNewClusterGetsAnEncryptedNetworkClosedTeamsAndPortsAndNamesInContainers() {
         assertThat(deploy("")).isEmpty();
-        assertThat(masters.changes).containsExactly("network: true", "network-teams: report", "network-teams: closed");
+        assertThat(masters.changes)
+                .containsExactly(
+                        "network: true",
+                        "network-wireguard: true",
+                        "network-teams: report",
+                        "network-ports: report",
+                        "network-teams: closed",
+                        "network-ports: closed");
         assertThat(setup("").inventory().names()).contains(Inventory.Names.CONTAINERS);
         assertThat(setup("dns: false").inventory().containerDns()).isFalse();
     }
@@ -219,7 +227,19 @@ class NetworkSetupTest {
         secured = false;
         assertThat(deploy("network-teams: closed")).containsExactly("error network: it has no login, and so no teams");
         deploy("");
-        assertThat(masters.changes).containsExactly("network: true");
+        assertThat(masters.settings.lines()).contains("network: true", "network-teams: open", "network-ports: closed");
+    }
+
+    @Test
+    void theFileOverridesEachDefault() {
+        deploy("network-wireguard: false\nnetwork-teams: open\nnetwork-ports: open\nopen-ports: [8443, 9000-9010]");
+        assertThat(masters.changes).containsExactly("network: true", "open-ports: [8443, 9000-9010]");
+        deploy("open-ports: [8443, 9000-9010]");
+        assertThat(masters.changes).isEmpty();
+        assertThat(deploy("network-ports: closed"))
+                .containsExactly("error network: tasks run, and may have clients outside");
+        deploy("network-ports: report\nopen-ports: []");
+        assertThat(masters.changes).containsExactly("network-ports: report", "open-ports: []");
     }
 
     @Test
@@ -258,47 +278,47 @@ class NetworkSetupTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"network: true", "network-teams: report", "network-teams: closed"})
+    @ValueSource(strings = {"network: true", "network-teams: report", "network-teams: closed", "network-ports: closed"})
     void anInterruptedInstallationContinues(String step) {
         masters.killedAt = step;
         assertThatThrownBy(() -> deploy("")).hasMessage("killed");
         deploy("");
-        assertThat(masters.settings.lines()).contains("network: true", "network-teams: closed");
+        assertThat(masters.settings.lines())
+                .contains("network: true", "network-wireguard: true", "network-teams: closed", "network-ports: closed");
     }
 
     @Test
-    void anObstacleStopsARequestButOnlyEndsTheDefault() {
+    void anObstacleStopsTheInstallationUnlessTheFileDoesWithoutTheNetwork() {
         second.arrives = 0;
         first.lacks = "no-module=vxlan";
-        assertThat(deploy("network: true"))
+        assertThat(deploy(""))
                 .containsExactly("error network kernel: no vxlan", "error tunnel from 10.0.0.1: no packet arrives");
-        assertThat(deploy("")).hasSize(2).allMatch(line -> line.startsWith("warning"));
-        assertThat(notes).anyMatch(note -> note.startsWith("warning: the container network is off"));
+        assertThat(setup("").check(new NetworkSetup.Situation(true, true)))
+                .filteredOn(one -> one.severity() == Severity.ERROR)
+                .allMatch(one -> one.remedy().contains("'network: false'"));
 
-        second.arrives = 1500;
-        first.lacks = "";
-        deploy("");
+        assertThat(deploy("network: false")).isEmpty();
         assertThat(masters.settings.isOn()).isFalse();
         assertThat(setup("").inventory().containerDns()).isFalse();
     }
 
     @Test
-    void aMissingProgramStopsARequestButOnlyEndsTheDefault() {
+    void aMissingProgramStopsTheInstallation() {
         second.installs = false;
-        assertThatThrownBy(() -> deploy("network: true")).hasMessageContaining("10.0.0.2: its package manager");
-        deploy("");
+        assertThatThrownBy(() -> deploy("")).hasMessageContainingAll("10.0.0.2: its package manager", "network: false");
         assertThat(masters.changes).isEmpty();
     }
 
     @Test
-    void aRefusalOfTheMastersStopsARequestButOnlyEndsTheDefault() {
+    void aRefusalOfTheMastersStopsEachRunUntilTheDefaultsHold() {
         masters.problems = List.of("no answer from 10.0.0.1");
-        deploy("");
-        assertThat(notes).anyMatch(note -> note.startsWith("warning:") && note.contains("taken back"));
-        assertThatThrownBy(() -> deploy("network: true")).hasMessageContaining("taken back");
+        for (int run = 0; run < 2; run++) {
+            assertThatThrownBy(() -> deploy("")).hasMessageContaining("taken back");
+        }
         masters.problems = List.of();
-        deploy("network: true");
-        assertThat(masters.settings.isOn()).isTrue();
+        deploy("");
+        assertThat(masters.settings.lines())
+                .contains("network: true", "network-teams: closed", "network-ports: closed");
         masters.problems = List.of("no answer from 10.0.0.1");
         assertThat(setup("").postflight()).extracting(Finding::severity).containsExactly(Severity.ERROR);
     }
@@ -339,6 +359,9 @@ class NetworkSetupTest {
                 "network-range: 172.0.0.0/8",
                 "network-mtu: 500",
                 "network-teams: true",
+                "open-ports: [65536]",
+                "open-ports: [53/udp]",
+                "network: false\nnetwork-ports: closed",
                 "network: false\nnetwork-teams: closed"
             })
     void refusesWrongValues(String yaml) {

@@ -25,7 +25,7 @@ public final class Network {
     /**
      * Changes the settings, and returns the {@link #status} once the agents have followed.
      *
-     * @param fields any of containers, teams, range, mtu, wireguard, trusted and force
+     * @param fields any of containers, teams, ports, openPorts, range, mtu, wireguard, trusted and force
      */
     public Json change(Json fields) {
         return api.send("PATCH", PATH, fields);
@@ -36,7 +36,7 @@ public final class Network {
         return api.get(PATH + "/nodes?probe=" + probe);
     }
 
-    /** Returns the connections that closed teams have refused, or would refuse. */
+    /** Returns the connections that closed teams or ports have refused, or would refuse. */
     public Json refusals() {
         return api.get(PATH + "/refusals");
     }

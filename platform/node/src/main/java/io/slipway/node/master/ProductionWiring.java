@@ -67,7 +67,8 @@ record ProductionWiring(Foundation base, SharedComponents shared) {
                     new ClusterFacts.Network(
                             network.containers(),
                             network.containers() && network.wireguard(),
-                            network.teams() == TeamMode.CLOSED),
+                            network.teams() == TeamMode.CLOSED,
+                            network.ports().mode() == TeamMode.CLOSED),
                     new ClusterFacts.Backups(
                             location,
                             local.join(),

@@ -11,7 +11,8 @@ import picocli.CommandLine.Command;
         description = {
             "Finalizes an upgrade: raises the format level of the log, which enables the features that need it.",
             "The previous release cannot read the log afterwards. It is refused while a master or an agent is not"
-                    + " upgraded, or a master does not respond. It can be repeated."
+                    + " upgraded, or a master does not respond. It can be repeated.",
+            "It then enforces policies and closes the ports of tasks to machines outside, if nothing would be refused."
         },
         footer = {"%nExamples:", "  slipway master finalize", "  slipway master finalize --json"})
 final class MasterFinalize extends ApiCommand {
@@ -21,6 +22,6 @@ final class MasterFinalize extends ApiCommand {
 
     @Override
     protected void run() {
-        Finalization.run(client().masters(), terminal(), json());
+        Finalization.run(client(), true, terminal(), json());
     }
 }

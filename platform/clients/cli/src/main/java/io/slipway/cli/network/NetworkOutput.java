@@ -23,6 +23,9 @@ final class NetworkOutput {
                             : ""));
         }
         terminal.line(teams(status));
+        if (status.get("containers").flag(false)) {
+            terminal.line(ports(status));
+        }
         if (!status.get("trusted").items().isEmpty()) {
             terminal.line("These count as nodes: "
                     + String.join(", ", status.get("trusted").texts()) + ".");
@@ -34,6 +37,17 @@ final class NetworkOutput {
             case "closed" -> "Teams are closed.";
             case "report" -> "Teams are open; 'slipway network refused' lists what closing them would refuse.";
             default -> "Teams are open: every task can connect to every other.";
+        };
+    }
+
+    private static String ports(Json status) {
+        List<String> open = status.get("openPorts").texts();
+        return switch (status.get("ports").text("")) {
+            case "closed" ->
+                "The ports of tasks are closed to machines outside"
+                        + (open.isEmpty() ? "." : ", apart from " + String.join(", ", open) + ".");
+            case "report" -> "The ports of tasks are open; 'slipway network refused' lists who uses them from outside.";
+            default -> "The ports of tasks are open to machines outside.";
         };
     }
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 /** Lists refused connections. */
 @Command(
         name = "refused",
-        description = "Lists the connections that closed teams have refused, or would refuse while they are watched.",
+        description = "Lists the connections that closed teams or ports have refused, or would refuse.",
         footer = {"%nExamples:", "  slipway network refused"})
 final class NetworkRefused extends ApiCommand {
     NetworkRefused(Context context) {
@@ -30,18 +30,7 @@ final class NetworkRefused extends ApiCommand {
                         .note("slipway: warning: the agent on " + host
                                 + " does not answer, so its connections are missing."));
         List<Json> refusals = found.get("refusals").items();
-        terminal()
-                .line(
-                        switch (found.get("teams").text("")) {
-                            case "closed" ->
-                                refusals.isEmpty() ? "No connection was refused." : "These connections were refused:";
-                            case "report" ->
-                                refusals.isEmpty()
-                                        ? "No connection so far would be refused."
-                                        : "Closed teams would refuse these connections:";
-                            default ->
-                                "Teams are not watched, so nothing new is listed; 'slipway network watch' starts that.";
-                        });
+        terminal().line(heading(found, refusals.isEmpty()));
         Table table = new Table("FROM", "SOURCE", "TO", "PORT", "NODE", "LAST");
         refusals.forEach(one -> table.row(
                 one.get("from").text(""),
@@ -54,5 +43,18 @@ final class NetworkRefused extends ApiCommand {
             table.print(terminal());
         }
         NetworkOutput.fixes(refusals, terminal());
+    }
+
+    private static String heading(Json found, boolean none) {
+        List<String> modes =
+                List.of(found.get("teams").text(""), found.get("ports").text(""));
+        if (modes.contains("report") && modes.contains("closed")) {
+            return none ? "No connection was refused, or would be." : "These connections were refused, or would be:";
+        } else if (modes.contains("report")) {
+            return none ? "No connection so far would be refused." : "Closing would refuse these connections:";
+        } else if (modes.contains("closed")) {
+            return none ? "No connection was refused." : "These connections were refused:";
+        }
+        return "Teams are not watched, so nothing new is listed; 'slipway network watch' starts that.";
     }
 }

@@ -57,7 +57,7 @@ abstract class NetworkSwitch extends ApiCommand {
                 names = "--trust",
                 split = ",",
                 paramLabel = "CIDR",
-                description = "All machines beside the nodes that reach closed teams, or 'none'.")
+                description = "All machines beside the nodes that reach closed teams and ports, or 'none'.")
         private @Nullable List<String> trusted;
 
         @Option(names = "--force", description = "Keep the change although some agents do not answer, or fail.")
@@ -88,7 +88,7 @@ abstract class NetworkSwitch extends ApiCommand {
     /** Switches the network off. */
     @Command(
             name = "off",
-            description = {"Opens all teams, and gives new containers no address. Running ones keep theirs."},
+            description = {"Opens all teams and ports, and gives new containers no address. Running ones keep theirs."},
             footer = {"%nExamples:", "  slipway network off"})
     static final class Off extends NetworkSwitch {
         @Option(names = "--force", description = "Do it although apps need the network.")
@@ -104,12 +104,26 @@ abstract class NetworkSwitch extends ApiCommand {
         }
     }
 
+    /** Switches teams, or the ports for machines outside. */
+    abstract static class Mode extends NetworkSwitch {
+        @Option(names = "--ports", description = "In place of teams: the ports of tasks, for machines outside.")
+        private boolean ports;
+
+        Mode(Context context) {
+            super(context);
+        }
+
+        Json to(String mode) {
+            return Json.object().with(ports ? "ports" : "teams", mode);
+        }
+    }
+
     /** Only lists. */
     @Command(
             name = "watch",
             description = {"Lets all connections pass, and notes those that closed teams would refuse."},
             footer = {"%nExamples:", "  slipway network watch"})
-    static final class Watch extends NetworkSwitch {
+    static final class Watch extends Mode {
 
         Watch(Context context) {
             super(context);
@@ -117,7 +131,7 @@ abstract class NetworkSwitch extends ApiCommand {
 
         @Override
         Json change() {
-            return Json.object().with("teams", "report");
+            return to("report");
         }
     }
 
@@ -125,8 +139,8 @@ abstract class NetworkSwitch extends ApiCommand {
     @Command(
             name = "close",
             description = {"Closes each team to all others, after they were watched. Open TCP connections stay."},
-            footer = {"%nExamples:", "  slipway network close"})
-    static final class Close extends NetworkSwitch {
+            footer = {"%nExamples:", "  slipway network close", "  slipway network close --ports"})
+    static final class Close extends Mode {
         @Option(
                 names = "--force",
                 description = "Do it although connections would be refused, or agents are not ready.")
@@ -138,7 +152,7 @@ abstract class NetworkSwitch extends ApiCommand {
 
         @Override
         Json change() {
-            return Json.object().with("teams", "closed").with("force", force);
+            return to("closed").with("force", force);
         }
     }
 
@@ -147,7 +161,7 @@ abstract class NetworkSwitch extends ApiCommand {
             name = "open",
             description = {"Lets every task connect to every other again. Shares are kept."},
             footer = {"%nExamples:", "  slipway network open"})
-    static final class Open extends NetworkSwitch {
+    static final class Open extends Mode {
 
         Open(Context context) {
             super(context);
@@ -155,7 +169,7 @@ abstract class NetworkSwitch extends ApiCommand {
 
         @Override
         Json change() {
-            return Json.object().with("teams", "open");
+            return to("open");
         }
     }
 }

@@ -38,7 +38,7 @@ public record ClusterFacts(
     public record Agent(String host, boolean enforcesDisk, boolean forwardsLogs) {}
 
     /** The container network. */
-    public record Network(boolean on, boolean encrypted, boolean closesTeams) {}
+    public record Network(boolean on, boolean encrypted, boolean closesTeams, boolean closesPorts) {}
 
     /**
      * @param location empty without a schedule

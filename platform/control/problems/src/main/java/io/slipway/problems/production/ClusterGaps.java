@@ -133,6 +133,11 @@ record ClusterGaps(ClusterFacts facts, List<Gap> found) {
                     network.on() ? "slipway network close" : "slipway network on");
         }
         unless(
+                network.closesPorts(),
+                "open-ports",
+                "every machine that reaches an agent can connect to its tasks",
+                network.on() ? "slipway network close --ports" : "slipway network on");
+        unless(
                 network.encrypted() || facts.agents().size() < 2,
                 "plain-network",
                 "traffic between agents is not encrypted, including the passwords of data services",

@@ -30,7 +30,7 @@ class GapsTest {
         return new ClusterFacts(
                 new Masters(3, true, true, true, true),
                 List.of(new Agent("a", true, true), new Agent("b", true, true)),
-                new Network(true, true, true),
+                new Network(true, true, true, true),
                 new Backups(Optional.of("s3://backups/prod"), false, true, true),
                 data,
                 new Receivers(true, true),
@@ -66,7 +66,7 @@ class GapsTest {
         assertThat(ids(new ClusterFacts(
                         new Masters(1, true, true, false, false),
                         List.of(new Agent("a", true, false), new Agent("b", false, true)),
-                        new Network(true, false, false),
+                        new Network(true, false, false, false),
                         new Backups(Optional.of("/var/backups"), true, true, false),
                         data,
                         new Receivers(false, false),
@@ -76,7 +76,7 @@ class GapsTest {
                         Map.of())))
                 .containsExactly(
                         ("local-backups backup-unread no-receiver no-heartbeat one-master disk-unlimited logs-not-forwarded"
-                                        + " plain-secrets policies-not-enforced open-teams plain-network")
+                                        + " plain-secrets policies-not-enforced open-teams open-ports plain-network")
                                 .split(" "));
     }
 

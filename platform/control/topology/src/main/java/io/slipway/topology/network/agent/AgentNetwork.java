@@ -145,7 +145,9 @@ public final class AgentNetwork implements TaskNetworks, AutoCloseable {
         boolean joins = TaskNetworks.replaces(tenant.network());
         boolean waits = wanted.plan()
                 .map(NetworkPlan::settings)
-                .map(settings -> (joins && settings.containers()) || settings.teams() != TeamMode.OPEN)
+                .map(settings -> (joins && settings.containers())
+                        || settings.teams() != TeamMode.OPEN
+                        || settings.ports().mode() == TeamMode.CLOSED)
                 .orElse(!restart && (joins || tenant.uid() > 0));
         if (!waits) {
             return CompletableFuture.completedFuture(null);

@@ -2,9 +2,9 @@ package io.slipway.topology.network.kernel;
 
 import io.slipway.mesosapi.SubordinateIds;
 import io.slipway.mesosapi.agent.TaskNetworks;
+import io.slipway.resources.PortRange;
 import io.slipway.resources.Value;
 import io.slipway.runtime.text.Cidr;
-import io.slipway.topology.network.plan.NetworkPlan;
 import io.slipway.topology.network.plan.Party;
 import io.slipway.topology.network.plan.TeamMode;
 import java.io.IOException;
@@ -43,6 +43,10 @@ final class FilterChains {
                         site.plan().settings().wireguard(),
                         "cgroups",
                         !site.engineCgroups().isEmpty(),
+                        "guarded",
+                        site.ports() != TeamMode.OPEN,
+                        "shut",
+                        site.ports() == TeamMode.CLOSED,
                         "master",
                         site.plan().masters().contains(site.self().address()))
                 .forEach((word, holds) -> holding.add(holds ? word : "!" + word));
@@ -87,7 +91,12 @@ final class FilterChains {
         put.accept("SUBNET", site.self().subnet());
         put.accept("RANGE", site.plan().settings().range());
         put.accept("PROXIES", "127.1.0.0-127.254.255.255");
-        put.accept("TASK_PORTS", taskPorts(site.plan()));
+        put.accept("TASK_PORTS", ports(site.plan().peers().stream().flatMap(peer -> peer.taskPorts().stream())));
+        put.accept("OPEN_PORTS", ports(site.plan().settings().ports().open().stream()));
+        put.accept(
+                "INNER",
+                Stream.of("lo", Devices.TUNNEL, TaskNetworks.BRIDGE, "docker0", "podman0", "cni-podman0")
+                        .collect(Collectors.joining("\", \"", "{ \"", "\" }")));
         put.accept("ID_BLOCK", "0x" + Integer.toHexString(-SubordinateIds.COUNT));
         put.accept("TEAM_USERS", Party.FIRST_UID + "-" + Party.LAST_UID);
         put.accept("SENDER", Marks.SENDER);
@@ -120,17 +129,18 @@ final class FilterChains {
     }
 
     /** The port 0 keeps the set from being empty. */
-    private static String taskPorts(NetworkPlan plan) {
-        return plan.peers().stream()
-                .flatMap(peer -> peer.taskPorts().stream())
+    private static String ports(Stream<PortRange> ranges) {
+        return ranges
                 .distinct()
                 .map(range -> Value.Ranges.of(range.begin(), range.end()))
                 .reduce(Value.Ranges.of(0, 0), Value.Ranges::plus)
                 .ranges()
                 .stream()
-                .filter(range -> range.begin() < Character.MAX_VALUE)
+                .filter(range -> range.begin() <= Character.MAX_VALUE)
                 .map(range -> range.begin()
-                        + (range.end() > range.begin() ? "-" + Math.min(range.end(), Character.MAX_VALUE) : ""))
+                        + (Math.min(range.end(), Character.MAX_VALUE) > range.begin()
+                                ? "-" + Math.min(range.end(), Character.MAX_VALUE)
+                                : ""))
                 .collect(Collectors.joining(", ", "{ ", " }"));
     }
 

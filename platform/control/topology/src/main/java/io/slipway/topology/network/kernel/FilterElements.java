@@ -51,6 +51,10 @@ final class FilterElements {
         Optional<SubordinateIds> range = SubordinateIds.of(uid);
         range.ifPresent(ids -> add("map user_senders", ids.first() + " : " + mark(Party.idOf(uid))));
         add("map user_senders", uid + " : " + mark(Party.idOf(uid)));
+        if (!site.plan().proxies().contains(Party.idOf(uid))) {
+            add("set private_users", String.valueOf(uid));
+            range.ifPresent(ids -> add("set private_users", String.valueOf(ids.first())));
+        }
         if (closed) {
             teams.add(Party.idOf(uid));
             add("map user_servers", uid + " : goto team_" + Party.idOf(uid));
@@ -75,6 +79,20 @@ final class FilterElements {
         }
         if (audience.isClosed() && site.mode() != TeamMode.OPEN) {
             guard(task.address(), audience);
+        }
+        if (site.ports() != TeamMode.OPEN) {
+            guardFromOutside(task.address(), audience);
+        }
+    }
+
+    private void guardFromOutside(String address, Audience audience) {
+        for (Tenant.Port port : audience.ports()) {
+            boolean open = audience.opening(port).isPresent();
+            if (port.host() > 0) {
+                add(open ? "set public_ports" : "set private_ports", String.valueOf(port.host()));
+            } else if (open && !address.isEmpty()) {
+                add("set public_places", address + " . " + port.inside());
+            }
         }
     }
 

@@ -23,6 +23,11 @@ public record Site(NetworkPlan plan, Peer self, List<Resident> residents, Map<St
         return plan.settings().teams();
     }
 
+    /** Returns what happens to machines outside at the ports of this agent's tasks. */
+    TeamMode ports() {
+        return self.isPublic() ? TeamMode.OPEN : plan.settings().ports().mode();
+    }
+
     /** Returns whether any task has a network of its own. */
     public boolean hasContainers() {
         return residents.stream().anyMatch(one -> !one.address().isEmpty());

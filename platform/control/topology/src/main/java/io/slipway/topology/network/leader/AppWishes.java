@@ -78,7 +78,7 @@ final class AppWishes {
                         Stream.of(one.labels().getOrDefault(Share.LABEL, "").split("[,\\s]+", -1)))
                 .distinct()
                 .forEach(name -> {
-                    int owner = plan.party(id.toString()).map(Party::id).orElse(0);
+                    int owner = plan.teamOf(id.toString());
                     Share wanted = new Share(
                             id.toString(),
                             owner,
@@ -96,8 +96,11 @@ final class AppWishes {
         return all;
     }
 
-    /** Returns whether both of its sides exist. */
+    /** Returns whether both of its sides exist. A share outside teams ends when its path becomes a team's. */
     static boolean isAlive(Share share, NetworkPlan plan) {
+        if (share.owner() == 0) {
+            return share.with().equals(Share.OUTSIDE) && plan.teamOf(share.path()) == 0;
+        }
         return plan.party(share.owner()).isPresent()
                 && (List.of(Share.ALL, Share.OUTSIDE).contains(share.with())
                         || plan.party(share.guest()).isPresent());

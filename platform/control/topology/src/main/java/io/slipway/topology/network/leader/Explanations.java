@@ -15,6 +15,7 @@ import io.slipway.topology.network.plan.Audience;
 import io.slipway.topology.network.plan.NetworkPlan;
 import io.slipway.topology.network.plan.NodeReport;
 import io.slipway.topology.network.plan.Party;
+import io.slipway.topology.network.plan.Peer;
 import io.slipway.topology.network.plan.Share;
 import io.slipway.topology.network.plan.TeamMode;
 import io.slipway.topology.network.plan.Tenant;
@@ -60,7 +61,7 @@ final class Explanations {
             String from, String source, String to, int port, String protocol, String node, Instant last, String fix) {}
 
     /** The refusals, and the hosts whose agents did not send theirs. */
-    record NetworkRefusals(String teams, List<NetworkRefusal> refusals, List<String> unanswered) {}
+    record NetworkRefusals(String teams, String ports, List<NetworkRefusal> refusals, List<String> unanswered) {}
 
     Explanations(Survey survey, Sight sight) {
         this.survey = survey;
@@ -229,21 +230,37 @@ final class Explanations {
                                     + " give the port a hostPort, or restart the app while the network is on",
                     "");
         }
-        Optional<String> allowed = new Audience(plan, tenant).reason(sender, port);
-        boolean filtered =
-                plan.settings().teams() == TeamMode.CLOSED && plan.peer(node).isPresent();
-        String refusal = tenant.isOnHost() && port.host() == 0
-                ? "its team is closed, and only a port that its definition declares can be shared"
-                : "its team is closed, and has not shared the port with " + plan.guestName(sender)
+        Audience audience = new Audience(plan, tenant);
+        Optional<String> allowed = audience.reason(sender, port);
+        boolean undeclared = tenant.isOnHost() && port.host() == 0;
+        Optional<String> refusal =
+                plan.peer(node).filter(any -> allowed.isEmpty()).flatMap(peer -> refuser(peer, audience, sender, port));
+        String why = undeclared
+                ? ", and only a port that its definition declares can be shared"
+                : ", and has not shared the port with " + plan.guestName(sender)
                         + (port.routed() ? "; but its route at edge is open to all" : "");
         return new NetworkWay(
                 tenant.path(),
                 node,
                 port.inside(),
                 address,
-                allowed.isPresent() || !filtered,
-                allowed.orElse(filtered ? refusal : "teams are not closed; if they were, it would be refused"),
-                allowed.isPresent() || (tenant.isOnHost() && port.host() == 0) ? "" : fix(tenant, port, sender));
+                refusal.isEmpty(),
+                allowed.or(() -> refusal.map(who -> who + why))
+                        .orElse((sender == Party.OUTSIDE ? "its agent's ports" : "teams")
+                                + " are not closed; if they were, it would be refused"),
+                allowed.isPresent() || undeclared ? "" : fix(tenant, port, sender));
+    }
+
+    /** Returns what refuses a connection that nobody has allowed; empty if it passes all the same. */
+    private Optional<String> refuser(Peer node, Audience audience, int sender, Tenant.Port port) {
+        if (audience.isClosed() && plan.settings().teams() == TeamMode.CLOSED) {
+            return Optional.of("its team is closed");
+        }
+        return Optional.of("it is closed to machines outside")
+                .filter(any -> sender == Party.OUTSIDE
+                        && plan.settings().ports().mode() == TeamMode.CLOSED
+                        && !node.isPublic()
+                        && audience.opening(port).isEmpty());
     }
 
     /** Returns the agents with tasks at a path. */
@@ -290,6 +307,7 @@ final class Explanations {
         Set<List<Object>> seen = new HashSet<>();
         return new NetworkRefusals(
                 plan.settings().teams().word(),
+                plan.settings().ports().mode().word(),
                 answers.stream()
                         .flatMap(answer -> answer.report().stream()
                                 .flatMap(report -> report.refusals().stream())

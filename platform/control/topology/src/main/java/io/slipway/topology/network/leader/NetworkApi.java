@@ -69,7 +69,7 @@ public final class NetworkApi {
                             "PATCH",
                             PREFIX,
                             Need.ADMINISTER,
-                            "Switches the container network, or closes teams.")
+                            "Switches the container network, or closes teams and ports.")
                     .reads(NetworkChange.class)
                     .returns(200, NetworkStatus.class)
                     .by((api, request, path) -> answer(api.worker, () -> api.change(request))),
@@ -89,7 +89,7 @@ public final class NetworkApi {
                             "GET",
                             PREFIX + "/refusals",
                             Need.VIEW,
-                            "Lists the connections that closed teams refuse.")
+                            "Lists the connections that closed teams and ports refuse.")
                     .shows(Shows.OWN)
                     .returns(200, Explanations.NetworkRefusals.class)
                     .by((api, request, path) ->
@@ -144,6 +144,8 @@ public final class NetworkApi {
             boolean containers,
             boolean allPorts,
             String teams,
+            String ports,
+            List<String> openPorts,
             String range,
             int mtu,
             boolean wireguard,
@@ -207,6 +209,10 @@ public final class NetworkApi {
                 settings.containers(),
                 allPorts.getAsBoolean(),
                 settings.teams().word(),
+                settings.ports().mode().word(),
+                settings.ports().open().stream()
+                        .map(range -> range.begin() + (range.size() > 1 ? "-" + range.end() : ""))
+                        .toList(),
                 settings.range().toString(),
                 settings.mtu(),
                 settings.wireguard(),
@@ -233,7 +239,8 @@ public final class NetworkApi {
             events.log(
                     "network-changed",
                     "reason",
-                    "the container network is " + (after.containers() ? "on" : "off") + "; teams: " + after.teams());
+                    "the container network is " + (after.containers() ? "on" : "off") + "; teams: " + after.teams()
+                            + "; ports: " + after.ports());
         }
         return after;
     }

@@ -1,7 +1,9 @@
 package io.slipway.topology.network.leader;
 
+import io.slipway.resources.PortRange;
 import io.slipway.runtime.text.Cidr;
 import io.slipway.topology.network.plan.NetworkSettings;
+import io.slipway.topology.network.plan.Outside;
 import io.slipway.topology.network.plan.TeamMode;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an admin changes. All that it does not name stays.
  *
+ * @param ports the mode for machines outside the cluster
+ * @param openPorts all ports that are open to those on every agent, such as 8443 or 9000-9010
  * @param force whether to go on although connections or apps would suffer
  */
 record NetworkChange(
@@ -20,6 +24,8 @@ record NetworkChange(
         Optional<Integer> mtu,
         Optional<Boolean> wireguard,
         @Nullable List<String> trusted,
+        Optional<String> ports,
+        @Nullable List<String> openPorts,
         boolean force) {
     private static final List<Cidr> RESERVED = Stream.of(
                     "0.0.0.0/8", "11.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/3")
@@ -28,9 +34,10 @@ record NetworkChange(
     private static final int MTU_MIN = 1000;
     private static final int MTU_MAX = 65_000;
     private static final int TRUSTED_MAX = 64;
+    private static final int OPEN_MAX = 256;
 
     /**
-     * Returns the settings after it.
+     * Returns the settings after it, apart from {@link #outside}.
      *
      * @throws IllegalArgumentException with a message for users
      */
@@ -44,7 +51,8 @@ record NetworkChange(
                 wireguard.orElse(before.wireguard()),
                 trusted == null
                         ? before.trusted()
-                        : trusted.stream().map(Cidr::parse).distinct().toList());
+                        : trusted.stream().map(Cidr::parse).distinct().toList(),
+                before.outside());
         require(
                 next.range().bits() >= 10 && next.range().bits() <= 23,
                 "the range " + next.range() + " must be from /10 to /23; each agent takes a /24");
@@ -56,6 +64,36 @@ record NetworkChange(
                 "the MTU " + next.mtu() + " must be from " + MTU_MIN + " to " + MTU_MAX);
         require(next.trusted().size() <= TRUSTED_MAX, "there can be " + TRUSTED_MAX + " trusted networks");
         return next;
+    }
+
+    /**
+     * Returns the choice for machines outside after it. A network that was off begins with a report again.
+     *
+     * @throws IllegalArgumentException with a message for users
+     */
+    Optional<Outside> outside(NetworkSettings before) {
+        Outside earlier = before.outside().orElse(Outside.WATCHED);
+        Outside next = new Outside(
+                containers.orElse(before.containers())
+                        ? ports.map(TeamMode::of).orElse(earlier.mode())
+                        : Outside.WATCHED.mode(),
+                openPorts == null
+                        ? earlier.open()
+                        : openPorts.stream()
+                                .map(NetworkChange::portRange)
+                                .distinct()
+                                .toList());
+        require(next.open().size() <= OPEN_MAX, "there can be " + OPEN_MAX + " open ports or ranges of them");
+        return Optional.of(next).filter(chosen -> !chosen.equals(Outside.WATCHED));
+    }
+
+    private static PortRange portRange(String text) {
+        String expected = "the open port '" + text + "': expected a number from 1 to 65535, or a range as 9000-9010";
+        require(text.matches("[1-9][0-9]{0,4}(-[1-9][0-9]{0,4})?"), expected);
+        int first = Integer.parseInt(text.split("-", 2)[0]);
+        int last = Integer.parseInt(text.substring(text.indexOf('-') + 1));
+        require(first <= last && last <= Character.MAX_VALUE, expected);
+        return new PortRange(first, last);
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -27,11 +27,11 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
      * @throws ApiError if it is refused
      */
     NetworkState applyTo(NetworkState state, String path, NetworkPlan plan) {
-        Party owner = plan.party(path)
-                .filter(Party::team)
-                .orElseThrow(() -> ApiError.unprocessable(
-                        path + " belongs to no team, so it is open to all; 'slipway team list' shows the teams"));
-        if (with.isEmpty() || !path.matches("(/[a-z0-9][a-z0-9.-]{0,99}){1,20}")) {
+        int owner = plan.teamOf(path);
+        if (owner == 0 && !with.stream().allMatch(Share.OUTSIDE::equals)) {
+            throw ApiError.unprocessable(path + " belongs to no team, so all tasks reach it, and it can only be shared"
+                    + " with OUTSIDE; 'slipway team list' shows the teams");
+        } else if (with.isEmpty() || !path.matches("(/[a-z0-9][a-z0-9.-]{0,99}){1,20}")) {
             throw ApiError.unprocessable("expected a path such as /bank/db, and at least one team to share it with");
         } else if (!ports.stream().allMatch(ShareChange::isPort)) {
             throw ApiError.unprocessable("ports " + ports + ": expected names, or numbers from 1 to 65535");
@@ -40,7 +40,7 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
         for (String name : with) {
             Share share = new Share(
                     path,
-                    owner.id(),
+                    owner,
                     name,
                     plan.party(name)
                             .filter(party -> party.name().equals(name))
@@ -58,18 +58,18 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
                             .map(Share::ports)
                             .orElse(List.of()));
             if (!remove || !left.isEmpty()) {
-                shares.put(share.key(), new Share(path, owner.id(), name, share.guest(), left, false));
+                shares.put(share.key(), new Share(path, owner, name, share.guest(), left, false));
             } else if (shares.remove(share.key()) == null) {
                 refuseIfKept(share, shares.values());
             }
         }
         if (!remove
                 && shares.values().stream()
-                                .filter(share -> share.owner() == owner.id())
+                                .filter(share -> share.owner() == owner)
                                 .count()
                         > PER_TEAM_MAX) {
-            throw ApiError.unprocessable("the team " + owner.name() + " can have " + PER_TEAM_MAX
-                    + " shares; share a group in place of its apps");
+            throw ApiError.unprocessable((owner == 0 ? "the paths outside teams" : "the team " + plan.guestName(owner))
+                    + " can have " + PER_TEAM_MAX + " shares; share a group in place of its apps");
         }
         return state.withShares(shares.values().stream());
     }

@@ -3,10 +3,15 @@ package io.slipway.topology.network.leader;
 import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.runtime.text.Cidr;
 import io.slipway.topology.network.plan.NetworkSettings;
 import io.slipway.topology.network.plan.NodeReport;
+import io.slipway.topology.network.plan.Outside;
+import io.slipway.topology.network.plan.Share;
 import io.slipway.topology.network.plan.TeamMode;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,22 +27,25 @@ record Switches(Survey survey, ClusterNetwork network) {
     List<String> apply(NetworkChange change) {
         NetworkSettings before = network.settings();
         NetworkSettings next = change.applyTo(before, before.mtu());
+        Optional<Outside> outside = change.outside(before);
         check(before, next, change.force());
+        checkPorts(before, next.with(outside), change);
         List<AgentInfo> agents = survey.agents();
         if (next.containers() && !next.with(true, before.teams()).equals(before)) {
             connect(change, before, agents);
         }
         if (next.teams() == TeamMode.CLOSED && before.teams() != TeamMode.CLOSED && !change.force()) {
-            refuseIfAny(
-                    "teams stay open, because not all agents are ready; --force closes them anyway",
-                    faults(agents, survey.awaitPlan(agents)));
-            refuseIfAny(
-                    "teams stay open, because these connections would be refused; share the services, or use --force",
-                    new Explanations(survey, Sight.ALL)
-                            .refusals().refusals().stream()
-                                    .map(one -> one.from() + " to " + one.to() + " at port " + one.port())
-                                    .distinct()
-                                    .toList());
+            refuseToCut("teams", agents, one -> concernsTeams(one, before));
+        }
+        Outside ports = next.with(outside).ports();
+        if (ports.mode() == TeamMode.CLOSED && before.ports().mode() != TeamMode.CLOSED && !change.force()) {
+            refuseToCut(
+                    "ports",
+                    agents,
+                    one -> one.from().equals(Share.OUTSIDE)
+                            && !ports.opens(one.port())
+                            && (next.teams() != TeamMode.CLOSED
+                                    || network.plan().teamOf(one.to()) == 0));
         }
         // All senders must name their team while any receiver asks for it.
         if (Math.abs(next.teams().compareTo(before.teams())) > 1) {
@@ -45,7 +53,8 @@ record Switches(Survey survey, ClusterNetwork network) {
                     .join();
             var unused = survey.awaitPlan(agents);
         }
-        network.change(state -> state.with(state.settings().with(next.containers(), next.teams())))
+        network.change(state -> state.with(
+                        state.settings().with(next.containers(), next.teams()).with(outside)))
                 .join();
         if (network.peers().isEmpty()) {
             return List.of();
@@ -58,6 +67,38 @@ record Switches(Survey survey, ClusterNetwork network) {
             return Survey.Lag.lines(survey.awaitPlan(agents));
         }
         return lagging;
+    }
+
+    /** An undeclared port shows no path, so it may be a team's, unless closed ports refuse it already. */
+    private boolean concernsTeams(Explanations.NetworkRefusal one, NetworkSettings before) {
+        return !one.from().equals(Share.OUTSIDE)
+                || network.plan().teamOf(one.to()) != 0
+                || (Cidr.isAddress(one.to()) && before.ports().mode() != TeamMode.CLOSED);
+    }
+
+    private void refuseToCut(String what, List<AgentInfo> agents, Predicate<Explanations.NetworkRefusal> cut) {
+        refuseIfAny(
+                what + " stay open, because not all agents are ready; --force closes them anyway",
+                faults(agents, survey.awaitPlan(agents)));
+        refuseIfAny(
+                what + " stay open, because these connections would be refused; share the services, or use --force",
+                new Explanations(survey, Sight.ALL)
+                        .refusals().refusals().stream()
+                                .filter(cut)
+                                .map(one -> (one.from().equals(Share.OUTSIDE) ? one.source() : one.from()) + " to "
+                                        + one.to() + " at port " + one.port())
+                                .distinct()
+                                .toList());
+    }
+
+    private static void checkPorts(NetworkSettings before, NetworkSettings next, NetworkChange change) {
+        refuseIf(
+                !next.containers() && change.ports().map(TeamMode::of).orElse(TeamMode.OPEN) != TeamMode.OPEN,
+                "that needs the container network; run 'slipway network on' first");
+        refuseIf(
+                next.ports().mode() == TeamMode.CLOSED && before.ports().mode() == TeamMode.OPEN && !change.force(),
+                "nobody knows yet who would be cut off; run 'slipway"
+                        + " network watch --ports', and later 'slipway network refused'");
     }
 
     private void check(NetworkSettings before, NetworkSettings next, boolean force) {

@@ -12,7 +12,7 @@ public final class Audience {
     private final boolean closed;
     private final List<Share> shares;
 
-    /** Judges as if teams were closed. A task whose user the plan does not have yet counts as a team's. */
+    /** Judges as if teams and ports were closed. A task whose user the plan does not have yet counts as a team's. */
     public Audience(NetworkPlan plan, Tenant tenant) {
         this.plan = plan;
         this.tenant = tenant;
@@ -30,8 +30,8 @@ public final class Audience {
                 .map(Party::id)
                 .orElse(own);
         this.shares = plan.shares().stream()
-                .filter(share ->
-                        share.owner() == team && (share.path().lastIndexOf('/') == 0 || tenant.isWithin(share.path())))
+                .filter(share -> share.owner() == (closed ? team : 0))
+                .filter(share -> (closed && share.path().lastIndexOf('/') == 0) || tenant.isWithin(share.path()))
                 .toList();
     }
 
@@ -70,7 +70,9 @@ public final class Audience {
 
     /** Returns why a sender may connect to a port; empty if it may not. */
     public Optional<String> reason(int sender, Tenant.Port port) {
-        if (!closed) {
+        if (sender == Party.OUTSIDE && (!closed || plan.settings().teams() == TeamMode.OPEN)) {
+            return opening(port);
+        } else if (!closed) {
             return Optional.of("it belongs to no team");
         } else if (sender == id) {
             return Optional.of("both belong to the same team");
@@ -85,6 +87,23 @@ public final class Audience {
         } else if (port.scraped() && plan.monitors().contains(sender)) {
             return Optional.of("the port has metrics");
         }
+        return share(sender, port);
+    }
+
+    /** Returns why closed ports let machines outside through; empty if they do not. A closed team can still refuse. */
+    public Optional<String> opening(Tenant.Port port) {
+        boolean undeclared = tenant.isOnHost() && port.host() == 0;
+        if (plan.settings().ports().opens(undeclared ? port.inside() : port.host())) {
+            return Optional.of("an admin has opened the port on all agents");
+        } else if (undeclared) {
+            return Optional.of("edge and unconfined processes choose their own ports")
+                    .filter(any -> !tenant.image()
+                            && (tenant.uid() == 0 || plan.proxies().contains(id)));
+        }
+        return port.published() ? Optional.of("the port is public") : share(Party.OUTSIDE, port);
+    }
+
+    private Optional<String> share(int sender, Tenant.Port port) {
         return shares.stream()
                 .filter(share -> share.admits(sender, port))
                 .findFirst()

@@ -60,6 +60,11 @@ public record NetworkPlan(
         return parties.stream().filter(party -> party.name().equals(name)).findFirst();
     }
 
+    /** Returns the id of the team to which a path belongs; 0 without one. */
+    public int teamOf(String path) {
+        return party(path).filter(Party::team).map(Party::id).orElse(0);
+    }
+
     /** Returns the party with this id. */
     public Optional<Party> party(int id) {
         return parties.stream().filter(party -> party.id() == id).findFirst();

@@ -20,6 +20,11 @@ public record Peer(String host, String address, int port, Cidr subnet, String ke
         }
     }
 
+    /** Returns whether it is a public agent, whose ports are for machines outside. */
+    public boolean isPublic() {
+        return taskPorts.isEmpty();
+    }
+
     /** Returns the address of its end of the tunnel. */
     public String tunnel() {
         return subnet.address(0);

@@ -5,6 +5,7 @@ import java.util.List;
 /**
  * Lets others connect to the tasks at and below a path. It names both sides by id, so it ends with either team.
  *
+ * @param owner 0 for a path outside teams, which only machines outside cannot reach
  * @param with a top-level name, {@link #ALL} or {@link #OUTSIDE}
  * @param guest the id for that name; 0 for the other two
  * @param ports names or numbers; empty for all

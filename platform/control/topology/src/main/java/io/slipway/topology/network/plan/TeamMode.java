@@ -3,7 +3,7 @@ package io.slipway.topology.network.plan;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** What happens to a connection that a team has not allowed. */
+/** What happens to a connection that a team, or the owner of a port, has not allowed. */
 public enum TeamMode {
     /** It passes. */
     OPEN,
@@ -23,6 +23,6 @@ public enum TeamMode {
                 .filter(mode -> mode.word().equals(word))
                 .findFirst()
                 .orElseThrow(
-                        () -> new IllegalArgumentException("teams '" + word + "': expected open, report or closed"));
+                        () -> new IllegalArgumentException("the mode '" + word + "': expected open, report or closed"));
     }
 }

@@ -21,6 +21,7 @@ import io.slipway.topology.network.Tasks;
 import io.slipway.topology.network.plan.NetworkPlan;
 import io.slipway.topology.network.plan.NetworkSettings;
 import io.slipway.topology.network.plan.NodeReport;
+import io.slipway.topology.network.plan.Outside;
 import io.slipway.topology.network.plan.Party;
 import io.slipway.topology.network.plan.Peer;
 import io.slipway.topology.network.plan.Share;
@@ -38,6 +39,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -47,6 +49,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two agents configure real kernels, and real programs try them. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.CGROUPS})
@@ -55,6 +59,11 @@ class AgentNetworkTest {
     private static final Party SHOP = new Party("shop", 70_000, true, true);
     /** Its id has the bit with which virtual IPs mark packets. */
     private static final Party BANK = new Party("bank", 90_000, true, true);
+
+    private static final Party KAFKA = new Party("kafka", 70_001, false, false);
+    private static final Party EDGE = new Party("edge", 70_002, false, false);
+    /** Stands for the tasks that an admin runs without a confinement. */
+    private static final Party TOOLS = new Party("tools", 0, false, false);
 
     private static final String MASTER = "198.51.100.10";
 
@@ -67,6 +76,7 @@ class AgentNetworkTest {
     private Lab lab;
     private boolean wireguard;
     private int versions;
+    private Outside outside = new Outside(TeamMode.OPEN, List.of());
 
     private enum Kind {
         PROCESS,
@@ -141,13 +151,14 @@ class AgentNetworkTest {
                         NetworkSettings.OFF.range(),
                         1500,
                         wireguard,
-                        List.of(Cidr.parse("198.51.100.64/26"))),
+                        List.of(Cidr.parse("198.51.100.64/26")),
+                        Optional.of(outside)),
                 nodes.stream().map(Node::peer).toList(),
                 List.of(MASTER),
                 7070,
-                List.of(SHOP, BANK),
+                List.of(SHOP, BANK, KAFKA, EDGE),
                 List.copyOf(shares),
-                List.of(),
+                List.of(EDGE.id()),
                 List.of()));
     }
 
@@ -257,6 +268,132 @@ class AgentNetworkTest {
         assertThat(nodes)
                 .allSatisfy(
                         node -> assertThat(node.network().health().problems()).isEmpty());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OPEN", "CLOSED"})
+    void closedPortsLeaveMachinesOutsideOnlyWhatWasOpened(TeamMode teams) throws Exception {
+        for (Kind kind : Kind.values()) {
+            launch(0, KAFKA, kind);
+        }
+        Work edge = launch(0, EDGE, Kind.PROCESS);
+        Work tool = launch(0, TOOLS, Kind.PROCESS);
+        launch(0, SHOP, Kind.CONTAINER);
+        Work far = launch(1, KAFKA, Kind.CONTAINER);
+        Lab.Place host = nodes.get(0).place();
+        lab.serve(host, 22, 31_999);
+        List<String> all = Stream.concat(
+                        targets(any -> true).stream().filter(target -> target.contains(":198.")),
+                        Stream.of("tcp:198.51.100.1:22", "tcp:198.51.100.1:31999"))
+                .toList();
+        Lab.Place outsider = lab.host("198.51.100.20");
+        outsider.sh("ip route add 198.51.100.2 via 198.51.100.1");
+        host.sh("for device in all eth1; do echo 0 >/proc/sys/net/ipv4/conf/$device/send_redirects; done");
+        apply(TeamMode.OPEN);
+        assertThat(lab.ask(outsider, all).keySet()).containsAll(all);
+
+        outside = new Outside(TeamMode.CLOSED, List.of());
+        apply(teams);
+        List<String> open = new ArrayList<>(List.of("tcp:198.51.100.1:22", "tcp:198.51.100.1:31999"));
+        open.addAll(both(edge.undeclared(), tool.undeclared()));
+        assertThat(lab.ask(outsider, all).keySet()).containsExactlyInAnyOrderElementsOf(open);
+        List<String> ofKafka = all.stream()
+                .filter(targets(work -> work.team().equals(KAFKA))::contains)
+                .toList();
+        for (Lab.Place inside : List.of(
+                lab.host(MASTER),
+                lab.host("198.51.100.65"),
+                nodes.get(1).place(),
+                far.place(),
+                works.get(5).place(),
+                edge.place())) {
+            assertThat(lab.ask(inside, ofKafka).keySet()).as("from %s", inside).containsAll(ofKafka);
+        }
+        lab.serve(outsider, 8000, 8001);
+        works.stream()
+                .filter(work -> !work.equals(far))
+                .forEach(work -> assertThat(lab.ask(work.place(), both("198.51.100.20:8000")))
+                        .as("outwards from %s", work)
+                        .hasSize(2));
+
+        shares.add(new Share("/kafka/a0", 0, Share.OUTSIDE, 0, List.of(), false));
+        shares.add(new Share("/kafka/a2", 0, Share.OUTSIDE, 0, List.of("80"), false));
+        outside = new Outside(TeamMode.CLOSED, List.of(new PortRange(11_000, 11_001), new PortRange(31_005, 31_005)));
+        apply(teams);
+        open.addAll(both(
+                works.get(0).declared(),
+                works.get(2).declared(),
+                works.get(0).undeclared(),
+                works.get(1).undeclared()));
+        open.addAll(teams == TeamMode.OPEN ? both(works.get(5).declared()) : List.of());
+        assertThat(lab.ask(outsider, all).keySet()).containsExactlyInAnyOrderElementsOf(open);
+    }
+
+    private static List<String> both(String... places) {
+        return Stream.of(places)
+                .flatMap(one -> Stream.of("tcp:" + one, "udp:" + one))
+                .toList();
+    }
+
+    @Test
+    void watchedPortsListTheirClientsOutsideAndAPublicAgentStaysOpen() throws Exception {
+        Node second = nodes.get(1);
+        Peer peer = second.peer();
+        nodes.set(
+                1,
+                new Node(
+                        new Peer(peer.host(), peer.address(), peer.port(), peer.subnet(), peer.key(), List.of()),
+                        second.place(),
+                        second.network()));
+        Work process = launch(0, KAFKA, Kind.PROCESS);
+        Work container = launch(0, KAFKA, Kind.CONTAINER);
+        Work onPublic = launch(1, KAFKA, Kind.CONTAINER);
+        Lab.Place outsider = lab.host("198.51.100.20");
+        apply(TeamMode.OPEN);
+        Callable<Boolean> earlier = lab.hold(outsider, process.declared());
+        assertThat(earlier.call()).isTrue();
+
+        outside = Outside.WATCHED;
+        apply(TeamMode.OPEN);
+        assertThat(List.of(
+                        earlier.call(),
+                        reaches(outsider, container.declared()),
+                        reaches(outsider, onPublic.declared()),
+                        reaches(onPublic.place(), process.declared()),
+                        reaches(container.place(), process.declared())))
+                .containsOnly(true);
+        Await.until(
+                "both to be listed", () -> report(nodes.get(0), true).refusals().size() >= 2);
+        assertThat(report(nodes.get(0), true).refusals())
+                .allMatch(one -> one.sender() == Party.OUTSIDE && one.source().equals("198.51.100.20"))
+                .extracting(NodeReport.Refusal::path)
+                .containsExactlyInAnyOrder("/kafka/a0", "/kafka/a1");
+        assertThat(report(nodes.get(1), true).refusals()).isEmpty();
+
+        outside = new Outside(TeamMode.CLOSED, List.of());
+        apply(TeamMode.OPEN);
+        assertThat(List.of(
+                        earlier.call(),
+                        reaches(outsider, container.declared()),
+                        reaches(outsider, onPublic.declared())))
+                .containsExactly(false, false, true);
+    }
+
+    /** As for a port of a Compose file that agents do not offer. */
+    @Test
+    void aPortThatOnlyTheEnginePublishesNeedsItsLabel() throws Exception {
+        outside = new Outside(TeamMode.CLOSED, List.of());
+        apply(TeamMode.OPEN);
+        Node node = nodes.get(0);
+        for (int port : List.of(2500, 2501)) {
+            ContainerId id = new ContainerId("task-" + port);
+            TaskInfo task = Tasks.unbooked("/kafka/mail", 80, Map.of("SLIPWAY_PUBLIC", String.valueOf(port == 2500)));
+            Await.get(node.network().admit(id, task, id.value()));
+            lab.serve(lab.container(node.place(), node.network().lease(id).orElseThrow(), port), 80, 81);
+        }
+        List<String> all = both("198.51.100.1:2500", "198.51.100.1:2501");
+        assertThat(lab.ask(lab.host(MASTER), all)).hasSize(4);
+        assertThat(lab.ask(lab.host("198.51.100.20"), all)).containsOnlyKeys(both("198.51.100.1:2500"));
     }
 
     @Test

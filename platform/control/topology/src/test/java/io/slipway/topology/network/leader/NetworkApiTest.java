@@ -233,6 +233,49 @@ class NetworkApiTest implements Surroundings {
     }
 
     @Test
+    void portsCloseWhenNobodyOutsideWouldBeCutOff() {
+        assertThat(change(409, "{'ports':'closed'}")).contains("slipway network on");
+        assertThat(change(409, "{'containers':true,'ports':'closed'}")).contains("watch --ports");
+        assertThat(change(200, "{'containers':true}")).contains("\"ports\":\"report\"");
+        assertThat(network.settings().outside())
+                .as("nothing that needs a new level")
+                .isEmpty();
+        change(200, "{'teams':'report'}");
+        refusals = List.of(
+                new NodeReport.Refusal(Party.OUTSIDE, "192.0.2.7", "10.0.0.1", "tcp", 31_004, "", Instant.EPOCH),
+                new NodeReport.Refusal(Party.OUTSIDE, "192.0.2.8", "10.0.0.1", "tcp", 31_005, "", Instant.EPOCH));
+        change(200, "{'teams':'closed'}");
+        refusals = Stream.concat(
+                        refusals.stream(),
+                        Stream.of(new NodeReport.Refusal(
+                                Party.OUTSIDE, "192.0.2.9", "10.0.0.1", "tcp", 31_000, "", Instant.EPOCH)))
+                .toList();
+        assertThat(change(409, "{'ports':'closed'}"))
+                .contains("192.0.2.7 to /kafka at port 31004", "192.0.2.8 to /kafka-ui")
+                .as("its team refuses that one already")
+                .doesNotContain("192.0.2.9");
+        assertThat(whoReaches("/kafka")).contains("OUTSIDE");
+        assertThat(call(200, "GET", "/refusals", "")).contains("share /kafka --with OUTSIDE --port main");
+
+        assertThat(call(422, "POST", "/shares/kafka", "{'with':['shop']}")).contains("belongs to no team");
+        call(200, "POST", "/shares/kafka", "{'with':['OUTSIDE'],'ports':['main']}");
+        assertThat(change(409, "{'ports':'closed'}")).contains("192.0.2.8").doesNotContain("192.0.2.7");
+        Stream.of("0", "65536", "9-8", "80/udp", "80; flush ruleset")
+                .forEach(wrong -> change(400, "{'openPorts':['" + wrong + "']}"));
+        assertThat(change(200, "{'ports':'closed','openPorts':['31005-31009','31000']}"))
+                .contains("\"ports\":\"closed\",\"openPorts\":[\"31005-31009\",\"31000\"]");
+        assertThat(List.of("/kafka", "/kafka-ui")).allMatch(to -> whoReaches(to).contains("OUTSIDE"));
+        assertThat(whoReaches("/bank/db")).containsExactly("bank");
+
+        change(200, "{'openPorts':[]}");
+        assertThat(whoReaches("/kafka-ui")).containsExactly("bank", "shop", "edge", "monitoring");
+        define("/kafka-ui", Share.LABEL, "OUTSIDE");
+        Await.until("the label's share", () -> whoReaches("/kafka-ui").contains("OUTSIDE"));
+        parties.add(new Party("kafka", 70_010, true, true));
+        Await.until("a new team to inherit nothing", () -> network.shares().size() == 1);
+    }
+
+    @Test
     void eachPortIsOpenToThoseThatItsTeamHasDeclared() {
         define("/edge", "DCOS_PACKAGE_NAME", "edge");
         define("/monitoring", "DCOS_PACKAGE_NAME", "monitoring");
@@ -333,7 +376,9 @@ class NetworkApiTest implements Surroundings {
                         Tasks.process("/bank/web", 0, 31_001, Map.of())
                                 .withLabels(Map.of("HAPROXY_0_GROUP", "external")),
                         Tasks.process("/bank/db2", BANK.uid(), 31_002, Map.of("DCOS_METRICS_FORMAT", "prometheus")),
-                        Tasks.process("/bank/dns", BANK.uid(), 31_003, Map.of("SLIPWAY_PUBLIC", "true")))
+                        Tasks.process("/bank/dns", BANK.uid(), 31_003, Map.of("SLIPWAY_PUBLIC", "true")),
+                        Tasks.process("/kafka", 0, 31_004, Map.of()),
+                        Tasks.process("/kafka-ui", 0, 31_005, Map.of()))
                 .map(task -> new Task(id, task, TaskState.TASK_RUNNING, null, List.of(), null))
                 .toList();
         Resources ports = Resources.parse("ports:[31000-32000]");
