@@ -2,6 +2,7 @@ package io.slipway.universe.kafka;
 
 import io.slipway.runtime.time.Retry;
 import io.slipway.universe.kafka.access.BrokerConnection;
+import io.slipway.universe.kafka.access.Security;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -46,18 +47,37 @@ final class ClusterSettings {
     static void apply(BrokerConnection broker, String name, String value) {
         ConfigResource cluster = new ConfigResource(ConfigResource.Type.BROKER, "");
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
+        once(broker, "set " + name + " of the cluster to " + value, admin -> {
+            admin.incrementalAlterConfigs(Map.of(cluster, List.of(set))).all().get();
+            System.out.println(name + " of the cluster is " + value);
+        });
+    }
+
+    /** Creates the first user in a cluster that has had no login so far. Blocks until the broker serves. */
+    static void addAdministrator(BrokerConnection broker, Security security) {
+        once(broker, "create the user " + Security.ADMIN, admin -> {
+            if (!admin.describeUserScramCredentials().users().get().contains(Security.ADMIN)) {
+                admin.alterUserScramCredentials(List.of(security.administrator()))
+                        .all()
+                        .get();
+            }
+        });
+    }
+
+    private interface Change {
+        void make(Admin admin) throws ExecutionException, InterruptedException;
+    }
+
+    private static void once(BrokerConnection broker, String what, Change change) {
         Retry.Attempts attempts = Retry.every(RETRY_INTERVAL).start();
         do {
             try (Admin admin = broker.admin("slipway-settings", TIMEOUT_MS)) {
-                admin.incrementalAlterConfigs(Map.of(cluster, List.of(set)))
-                        .all()
-                        .get();
-                System.out.println(name + " of the cluster is " + value);
+                change.make(admin);
                 return;
             } catch (ExecutionException | KafkaException e) {
                 Throwable cause = e.getCause() == null ? e : e.getCause();
                 if (!(cause instanceof RetriableException)) {
-                    System.err.println("cannot set " + name + " of the cluster to " + value + ": " + cause);
+                    System.err.println("cannot " + what + ": " + cause);
                     return;
                 }
             } catch (InterruptedException e) {

@@ -74,7 +74,12 @@ public final class KafkaNode {
         NodeSettings node = NodeSettings.of(environment);
         int healthPort = HealthPort.of(environment);
         DiskLimits disk = DiskLimits.of(environment);
-        NodeAccess access = NodeAccess.start(environment, node);
+        Properties server = properties(CONFIGURATION);
+        NodeAccess wanted = NodeAccess.start(environment, node);
+        NodeAccess access = wanted.security().oldProtocol().isEmpty()
+                ? wanted
+                : wanted.speaking(server.getProperty("inter.broker.listener.name", ""));
+        new ProtocolChange(node, access.security()).sharePorts(server);
         BrokerConnection broker = access.broker(node);
         Quorum quorum = Quorum.of(CONFIGURATION);
         QuorumFile file = new QuorumFile(DATA);
@@ -98,8 +103,8 @@ public final class KafkaNode {
                 OnceServing.all(probe::hasCaughtUp, KafkaOperations.of(broker, node.index(), probe::hasServed));
         operations.putAll(access.operations(broker, probe::hasCaughtUp));
         operations.computeIfPresent("in-sync", (name, replicas) -> member.inSync(replicas));
-        operations.put("up-to-date", member.upToDate(discovery));
-        ReplicaGrowth growth = new ReplicaGrowth(broker, properties(CONFIGURATION));
+        operations.put("up-to-date", access.upToDate(member.upToDate(discovery)));
+        ReplicaGrowth growth = new ReplicaGrowth(broker, server);
         operations.put("grow-replicas", new OnceServing(probe::hasCaughtUp, growth::run));
         RemovedNodes removed = new RemovedNodes(broker, node.quorumNode(), discovery);
         operations.put("forget-removed-nodes", new OnceServing(probe::hasCaughtUp, removed::forget));
@@ -109,6 +114,9 @@ public final class KafkaNode {
         OperationServer.serve(health, environment, node.appId(), node.index(), operations);
         GracefulShutdown.onSigterm(environment, node.appId(), node.index(), leaving);
         applySettings(node, broker);
+        if (access.security().authenticates() && Files.exists(LOGS.resolve("meta.properties"))) {
+            Daemons.start("administrator", () -> ClusterSettings.addAdministrator(broker, access.security()));
+        }
         format(node, access, file);
         NodeBackups backups =
                 new NodeBackups(node, access.security().fingerprint().orElse(""), DATA, discovery);

@@ -43,7 +43,9 @@ public final class KafkaPrepare {
             NodeSettings node = NodeSettings.of(environment);
             int healthPort = HealthPort.of(environment);
             Path data = sandbox.toAbsolutePath().resolve("data");
-            NodeAccess access = NodeAccess.start(environment, node);
+            NodeAccess wanted = NodeAccess.start(environment, node);
+            NodeAccess access = wanted.speaking(new ProtocolChange(node, wanted.security())
+                    .choose(data, () -> Discovery.ofTask(environment, progress)));
             Quorum quorum = quorum(node, access, healthPort, data, environment, progress);
             Path conf = Files.createDirectories(sandbox.toAbsolutePath().resolve("conf"));
             NodeScript.write(conf);

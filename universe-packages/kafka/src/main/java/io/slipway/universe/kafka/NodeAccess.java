@@ -48,6 +48,20 @@ final class NodeAccess {
         return security;
     }
 
+    NodeAccess speaking(String protocol) {
+        return new NodeAccess(security.speaking(protocol), secrets, certificates);
+    }
+
+    /** Refuses also while this node speaks the old protocol. */
+    NodeOperation upToDate(NodeOperation otherwise) {
+        return (parameters, progress) -> {
+            if (!security.spoken().equals(security.protocol())) {
+                throw new IllegalStateException("it still connects to other nodes without " + security.protocol());
+            }
+            return otherwise.run(parameters, progress);
+        };
+    }
+
     BrokerConnection broker(NodeSettings node) {
         return broker(node.host() + ":" + node.brokerPort());
     }
@@ -66,8 +80,8 @@ final class NodeAccess {
         all.put(
                 "reload-certificates",
                 (parameters, progress) -> certificates
-                        .orElseThrow(() -> new IllegalArgumentException("this service has no certificate: it was"
-                                + " installed without the option security.tls"))
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "this service has no certificate: it" + " lacks the option security.tls"))
                         .reload());
         return all;
     }

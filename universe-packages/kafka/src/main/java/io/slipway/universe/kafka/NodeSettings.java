@@ -1,6 +1,7 @@
 package io.slipway.universe.kafka;
 
 import io.slipway.universe.discovery.TaskSettings;
+import io.slipway.universe.kafka.access.Listener;
 import io.slipway.universe.kafka.quorum.QuorumNode;
 import java.util.Map;
 
@@ -58,6 +59,14 @@ record NodeSettings(
                 task.text("KAFKA_SERVER_PROPERTIES", ""));
         task.throwIfAny();
         return settings;
+    }
+
+    int port(Listener.Port port) {
+        return switch (port) {
+            case BROKER -> brokerPort;
+            case NAMED -> namedPort;
+            case CONTROLLER -> controllerPort;
+        };
     }
 
     /** This node as the quorum sees it. */

@@ -1,12 +1,19 @@
 package io.slipway.universe.kafka;
 
+import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.text.DnsLabels;
+import io.slipway.universe.kafka.access.Listener;
+import io.slipway.universe.kafka.access.Listener.Port;
 import io.slipway.universe.kafka.access.Security;
 import io.slipway.universe.kafka.quorum.Quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Renders {@code server.properties} of one node. */
 final class ServerProperties {
@@ -24,20 +31,12 @@ final class ServerProperties {
     static String render(NodeSettings node, Security security, Quorum quorum, String rack, String logs) {
         int copies = Math.min(3, node.controllers());
         int inSync = copies >= 3 ? 2 : 1;
-        String client = security.protocol() + "://" + node.host() + ":" + node.brokerPort();
-        String controller = "CONTROLLER://" + node.host() + ":" + node.controllerPort();
         List<String> lines = new ArrayList<>();
         lines.add("process.roles=" + (quorum.controller() ? "broker,controller" : "broker"));
         lines.add("node.id=" + node.index());
         lines.add(quorum.property());
         boolean named = !OWN_LISTENERS.matcher(node.more()).find();
-        lines.add("listeners=" + client + (named ? ",NAMED://" + node.host() + ":" + node.namedPort() : "")
-                + (quorum.controller() ? "," + controller : ""));
-        lines.add("advertised.listeners=" + client + (named ? ",NAMED://" + namedAddress(node) : ""));
-        lines.add("controller.listener.names=CONTROLLER");
-        lines.add("inter.broker.listener.name=" + security.protocol());
-        lines.add("listener.security.protocol.map=" + security.protocol() + ":" + security.protocol() + ",CONTROLLER:"
-                + security.protocol() + (named ? ",NAMED:" + security.protocol() : ""));
+        lines.addAll(listeners(node, security, quorum, named));
         lines.add("broker.rack=" + rack);
         lines.add("replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector");
         lines.add("log.dirs=" + logs);
@@ -64,12 +63,49 @@ final class ServerProperties {
         String prefix = "listener.name." + security.protocol().toLowerCase(Locale.ROOT) + ".";
         if (named && node.more().contains(prefix)) {
             // What the user demands of clients, such as certificates, holds at both ports.
-            lines.add(node.more().replace(prefix, "listener.name.named."));
+            security.listeners().stream()
+                    .filter(one -> one.port() == Port.NAMED && one.protocol().equals(security.protocol()))
+                    .forEach(one -> lines.add(node.more().replace(prefix, one.prefix())));
         }
         if (!node.more().isEmpty()) {
             lines.add(node.more());
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    /** With two protocols, they are behind the {@link ProtocolChange#sharePorts shared ports}. */
+    private static List<String> listeners(NodeSettings node, Security security, Quorum quorum, boolean named) {
+        boolean shared = security.oldProtocol().isPresent();
+        if (shared && !named) {
+            throw new ConfigException(List.of("a service with listeners of its own in kafka.server-properties cannot"
+                    + " have security.keep-open or security.keep-plain"));
+        }
+        List<Listener> known = security.listeners().stream()
+                .filter(one -> named || one.port() != Port.NAMED)
+                .toList();
+        List<Listener> open = known.stream()
+                .filter(one -> quorum.controller() || one.port() != Port.CONTROLLER)
+                .toList();
+        Map<Listener, String> inner = shared ? ProtocolChange.innerAddresses(open) : Map.of();
+        Function<Listener, String> outer = one -> node.host() + ":" + node.port(one.port());
+        return List.of(
+                line("listeners", open.stream(), one -> "://" + inner.getOrDefault(one, outer.apply(one))),
+                line(
+                        "advertised.listeners",
+                        open.stream().filter(one -> shared || one.port() != Port.CONTROLLER),
+                        one -> "://" + (one.port() == Port.NAMED ? namedAddress(node) : outer.apply(one))),
+                line(
+                        "controller.listener.names",
+                        known.stream().filter(one -> one.port() == Port.CONTROLLER),
+                        one -> ""),
+                "inter.broker.listener.name=" + security.spoken(),
+                line("listener.security.protocol.map", known.stream(), one -> ":" + one.protocol()));
+    }
+
+    private static String line(String setting, Stream<Listener> listeners, Function<Listener, String> afterName) {
+        return listeners
+                .map(one -> one.name() + afterName.apply(one))
+                .collect(Collectors.joining(",", setting + "=", ""));
     }
 
     /** Where clients go after their first request. In a container, a loopback address would be the container itself. */

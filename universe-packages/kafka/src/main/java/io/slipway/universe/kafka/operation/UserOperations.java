@@ -56,8 +56,9 @@ final class UserOperations {
     private static NodeOperation guarded(boolean authenticates, NodeOperation operation) {
         return (parameters, progress) -> {
             if (!authenticates) {
-                throw new IllegalArgumentException("this service has no users: anybody can read and write. Users need a"
-                        + " service that was installed with the option security.admin-password");
+                throw new IllegalArgumentException(
+                        "this service has no users: anybody can read and write. Users need the"
+                                + " option security.login");
             }
             return operation.run(parameters, progress);
         };
