@@ -458,6 +458,7 @@ class DemoTest {
                 // An app has one CPU, and builds have the rest.
                 .on("GET /v2/apps", 200, "{\"apps\":[{\"id\":\"/shop\",\"cpus\":1}]}")
                 .on("GET /v2/tasks", 200, "{\"tasks\":[{\"appId\":\"/shop\",\"slaveId\":\"a1\"}]}")
+                .on("GET /system/v1/about", 200, "{\"features\":{\"auth\":false}}")
                 .on("POST /v0/scheduled-jobs", http -> HttpResponse.json(201, http.text()))
                 .on("POST /v1/jobs/demo-batch/runs", 201, "{\"id\":\"r1\",\"status\":\"INITIAL\"}")
                 .on(

@@ -93,7 +93,7 @@ final class BatchDemo {
                 .map(answer -> answer.get("results").texts())
                 .orElse(List.of());
         BatchJob.Metric metric = BatchJob.Metric.of(stored);
-        Json definition = BatchJob.definition(pipeline, program(), metric);
+        Json definition = BatchJob.definition(pipeline, program(), metric, new SparkAccount(client).exists());
         Job unused = job().isPresent()
                 ? client.jobs().update(BatchJob.ID, definition)
                 : client.jobs().create(definition);

@@ -52,8 +52,9 @@ final class BatchJob {
      *
      * @param pipeline the apps of the pipeline
      * @param program the address of the Spark program
+     * @param logsIn whether it submits as the {@link SparkAccount}
      */
-    static Json definition(List<App> pipeline, String program, Metric metric) {
+    static Json definition(List<App> pipeline, String program, Metric metric, boolean logsIn) {
         App query = pipeline.stream()
                 .filter(app -> app.json().get("cmd").text("").contains(QUERY))
                 .findFirst()
@@ -68,8 +69,13 @@ final class BatchJob {
         // The job only submits. Its driver gets the password from the option drivers.secrets of Spark.
         Map<String, Json> plain = new LinkedHashMap<>(query.json().get("env").fields());
         plain.values().removeIf(Json::isObject);
-        Json run = Json.object()
-                .with("cmd", discovery + SUBMIT.formatted(metric.name(), metric.zone()))
+        Json run = Json.object();
+        if (logsIn) {
+            plain.put("SLIPWAY_TOKEN", Json.object().with("secret", "account"));
+            run = run.with(
+                    "secrets", Json.object().with("account", Json.object().with("source", SparkAccount.TOKEN)));
+        }
+        run = run.with("cmd", discovery + SUBMIT.formatted(metric.name(), metric.zone()))
                 .with("cpus", Json.of(new BigDecimal("0.05")))
                 .with("mem", 256)
                 .with("env", Json.object(plain))

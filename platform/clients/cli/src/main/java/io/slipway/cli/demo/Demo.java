@@ -176,7 +176,9 @@ final class Demo {
             }
         }
         if (counts) {
-            installation.with(BatchDemo.SPARK, Json.object());
+            SparkAccount account = new SparkAccount(client);
+            String cassandra = options.at("cassandra", "app").text("cassandra").replaceFirst("^/?", "/");
+            installation.with(BatchDemo.SPARK, account.options(), () -> account.create(cassandra));
         }
         return installation;
     }
@@ -209,6 +211,10 @@ final class Demo {
                 batch.remove();
             }
             cleanUp.remove(resources);
+            SparkAccount account = new SparkAccount(client);
+            if (resources.stream().anyMatch(one -> one.name().equals(BatchDemo.SPARK)) && account.exists()) {
+                account.remove();
+            }
             cleanUp.listRemaining();
         }
         return local.stopUnlessUsed(answers) || any;

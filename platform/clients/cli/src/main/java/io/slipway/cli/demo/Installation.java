@@ -11,6 +11,7 @@ import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.InstalledApps;
 import io.slipway.deploy.watch.Obstacles;
 import io.slipway.deploy.watch.Poller;
+import io.slipway.runtime.id.Ids;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +21,8 @@ import java.util.Optional;
 
 /** Installs the packages of a demo in parallel, if they are missing, and waits until all are ready. */
 final class Installation {
+    private static final int PASSWORD_BYTES = 20;
+
     private final Context context;
     private final SlipwayClient client;
     private final DemoLabel label;
@@ -43,7 +46,13 @@ final class Installation {
      * installation with another id belongs to someone else and is ignored.
      */
     Installation with(String name, Json options) {
-        Json definition = client.packages().render(Packages.Installation.of(name, options));
+        return with(name, options, () -> {});
+    }
+
+    /** @param first runs before the package is installed, after those that were planned earlier */
+    Installation with(String name, Json options, Runnable first) {
+        Packages.Installation order = Packages.Installation.of(name, options);
+        Json definition = client.packages().render(order);
         String given = definition.get("id").text("");
         String id = given.startsWith("/") ? given : "/" + given;
         Optional<String> there = client.packages().list().stream()
@@ -58,7 +67,9 @@ final class Installation {
                     + ", and the demo needs this name. 'slipway app show " + id + "' shows the app.");
         }
         requireJava(name, List.of(definition));
-        creations.add(() -> create(name, id, label.on(definition)));
+        creations.add(first);
+        // Rendered again, it has the passwords of the packages that were created before it.
+        creations.add(() -> create(name, id, label.on(client.packages().render(order))));
         return this;
     }
 
@@ -69,6 +80,11 @@ final class Installation {
     }
 
     private void create(String name, String id, Json labelled) {
+        String password = id.substring(1) + "/password";
+        if (labelled.toString().contains(Json.of(password).toString())
+                && client.secrets().describe(password).isEmpty()) {
+            client.secrets().create(password, Ids.secure().hex(PASSWORD_BYTES));
+        }
         new ConflictRetry(context, limit).run(id, () -> {
             if (labelled.get("apps").isArray() || labelled.get("groups").isArray()) {
                 client.groups().create(labelled);
