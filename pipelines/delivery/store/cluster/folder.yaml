@@ -7,5 +7,4 @@ packages:
     package: registry
     options:
       node: {program: docker-registry}
-      security: {teams: true, own-certificate: true}
       retention: {enabled: true}

@@ -60,7 +60,7 @@ final class DrillCluster {
         cli("bundle import", bundle);
         cli("package install edge --wait --set service.public=false --set node.count=2");
         cli(
-                "package install kafka --wait --set node.count=3 --set node.disk=1024 --set",
+                "package install kafka --wait --set security.login=false --set node.count=3 --set node.disk=1024 --set",
                 "node.jvm-options=-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
         cli("service kafka topic create --replicas 3 --partitions " + DrillLoad.PARTITIONS, DrillLoad.TOPIC);
         cli("alert add pager --to", pager.webhook());

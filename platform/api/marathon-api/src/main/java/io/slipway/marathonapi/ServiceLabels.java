@@ -51,6 +51,9 @@ public record ServiceLabels(
     /** The label that names the app's secret with the password that its clients need. An extension of Slipway. */
     public static final String PASSWORD = "SLIPWAY_SERVICE_PASSWORD";
 
+    /** The label of an app that still serves clients without that password. An extension of Slipway. */
+    public static final String PASSWORD_OPTIONAL = "SLIPWAY_SERVICE_PASSWORD_OPTIONAL";
+
     /** The label with the plans of a stateful service. An extension of Slipway. */
     public static final String PLANS = "SLIPWAY_SERVICE_PLANS";
 

@@ -6,8 +6,6 @@ import io.slipway.http.HttpResponse;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code slipway package}: installing, changing and removing. */
 class PackageTest {
@@ -231,21 +229,5 @@ class PackageTest {
         door.on("GET /acs/api/v1/auth/whoami", 200, "{\"grants\":[" + bank + "," + bank.replace("bank", "shop") + "]}");
         assertThat(CommandRun.of(door, "package", "install", "kafka").err())
                 .contains("/bank and /shop", "--set service.name=bank/kafka");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "kafka, node.count=3, true",
-        "kafka, security.login=false, true",
-        "kafka, security.login=true, false",
-        "kafka, security.admin-password=kafka/admin, false",
-        "cassandra, node.count=3, false"
-    })
-    void warnsThatKafkaCannotGetALoginLater(String name, String option, boolean warns) {
-        door.on("POST /package/install", 200, "{}");
-        CommandRun run = CommandRun.of(door, "package", "install", name, "--set", option);
-
-        assertThat(run.exitCode()).as(run.err()).isZero();
-        assertThat(run.err().contains("No update can add a login")).isEqualTo(warns);
     }
 }

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -61,9 +62,16 @@ public final class Packages implements AutoCloseable {
     private final List<ThreadPoolExecutor> threads;
     private final CosmosHandler handler;
     private final CopyLoop copying;
+    private final CompletableFuture<HttpTransport> cluster;
 
     /** @param threads those that answer requests first */
-    private Packages(Path universe, List<ThreadPoolExecutor> threads, CosmosHandler handler, CopyLoop copying) {
+    private Packages(
+            Path universe,
+            List<ThreadPoolExecutor> threads,
+            CosmosHandler handler,
+            CopyLoop copying,
+            CompletableFuture<HttpTransport> cluster) {
+        this.cluster = cluster;
         this.universe = universe;
         this.threads = threads;
         this.handler = handler;
@@ -105,12 +113,14 @@ public final class Packages implements AutoCloseable {
         ThreadPoolExecutor files = newWorker("bundles", FILE_THREADS);
         Services services = new Services(marathon, context.ids());
         Consequences consequences = new Consequences(marathon, access.services, worker);
+        CompletableFuture<HttpTransport> cluster = new CompletableFuture<>();
         CosmosHandler handler = new CosmosHandler(
                 repositories,
                 services,
                 new Connections(
                         services,
                         marathon,
+                        cluster,
                         new Logins(access.secrets, access.hasSecret, access.bcrypt, context.ids(), worker),
                         access.isTeam),
                 consequences,
@@ -120,7 +130,7 @@ public final class Packages implements AutoCloseable {
                 new CosmosHandler.Bundles(store, copies, files),
                 context.metrics());
         CopyLoop copying = new CopyLoop(loop, copies, leading::get);
-        return new Packages(config.universe(), List.of(worker, readers, files), handler, copying);
+        return new Packages(config.universe(), List.of(worker, readers, files), handler, copying, cluster);
     }
 
     /**
@@ -168,11 +178,13 @@ public final class Packages implements AutoCloseable {
     }
 
     /**
-     * Keeps this master's copies of imported bundles up to date from now on.
+     * Keeps this master's copies of imported bundles up to date from now on. Installations that depend on the
+     * features of the cluster wait for this call.
      *
      * @param leader sends requests to the leading master
      */
     public void copyBundlesFrom(HttpTransport leader) {
+        cluster.complete(leader);
         copying.start(leader);
     }
 

@@ -3,7 +3,6 @@ package io.slipway.node.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.node.policy.PolicyCluster;
-import io.slipway.testing.Checkout;
 import io.slipway.testing.SlowTest;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -100,20 +99,6 @@ class DataWarningsTest {
 
         assertThat(run(4, "apply " + files + " --timeout 1s"))
                 .contains("shop/token keeps its new value", "The earlier steps stay applied");
-    }
-
-    @Test
-    void aPlanSaysThatKafkaCannotGetALoginLater() throws IOException {
-        run(
-                0,
-                "package repo add own "
-                        + Checkout.path("universe-packages/packages").toUri());
-        Path files = Files.createDirectory(folder.resolve("data"));
-        Files.writeString(
-                files.resolve("folder.yaml"),
-                "folder: {name: data, path: /data}\npackages: {/data/kafka: {package: kafka}}\n");
-
-        assertThat(run(6, "apply " + files + " --dry-run")).contains("No update can add a login");
     }
 
     @Test

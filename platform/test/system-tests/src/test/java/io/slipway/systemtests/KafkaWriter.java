@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -25,15 +26,22 @@ final class KafkaWriter implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final String topic;
+    private final Map<String, String> security;
     private final Set<Integer> acknowledged = ConcurrentHashMap.newKeySet();
     private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
     private final Thread thread;
 
     /** @param bootstrap addresses of brokers */
     KafkaWriter(String bootstrap, String topic) {
+        this(bootstrap, topic, Map.of());
+    }
+
+    /** @param security the client's settings for a login and TLS */
+    KafkaWriter(String bootstrap, String topic, Map<String, String> security) {
         this.topic = topic;
+        this.security = security;
         KafkaProducer<Integer, Integer> producer = new KafkaProducer<>(
-                Map.of(
+                secured(Map.of(
                         "bootstrap.servers",
                         bootstrap,
                         "acks",
@@ -41,12 +49,18 @@ final class KafkaWriter implements AutoCloseable {
                         "max.block.ms",
                         Long.toString(LIMIT.toMillis()),
                         "delivery.timeout.ms",
-                        Long.toString(2 * LIMIT.toMillis())),
+                        Long.toString(2 * LIMIT.toMillis()))),
                 new IntegerSerializer(),
                 new IntegerSerializer());
         thread = new Thread(() -> write(producer), "kafka-writer");
         thread.setDaemon(true);
         thread.start();
+    }
+
+    private Map<String, Object> secured(Map<String, String> settings) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.putAll(security);
+        return all;
     }
 
     private void write(KafkaProducer<Integer, Integer> producer) {
@@ -87,7 +101,9 @@ final class KafkaWriter implements AutoCloseable {
     private Set<Integer> stored(String bootstrap) {
         Set<Integer> stored = new TreeSet<>();
         try (KafkaConsumer<Integer, Integer> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", bootstrap), new IntegerDeserializer(), new IntegerDeserializer())) {
+                secured(Map.of("bootstrap.servers", bootstrap)),
+                new IntegerDeserializer(),
+                new IntegerDeserializer())) {
             List<TopicPartition> partitions = consumer.partitionsFor(topic, LIMIT).stream()
                     .map(info -> new TopicPartition(topic, info.partition()))
                     .toList();

@@ -120,6 +120,8 @@ class MonitoringSystemTest {
                     "--set",
                     "prometheus.disk=100",
                     "--set",
+                    "security.login=false",
+                    "--set",
                     "prometheus.interval=3",
                     "--set",
                     "alertmanager.config=monitoring/config");

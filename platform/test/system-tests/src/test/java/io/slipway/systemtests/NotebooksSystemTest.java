@@ -53,11 +53,10 @@ class NotebooksSystemTest {
             TypedCommands ann = developer(cluster);
             ann.run("""
                     slipway package install kafka
-                    slipway package install cassandra --set security.login=true --set cassandra.ring-delay-ms=3000
+                    slipway package install cassandra --set cassandra.ring-delay-ms=3000
                     printf %s "$SLIPWAY_TOKEN" | slipway secret create bank/spark/account
-                    slipway secret create bank/spark/token --generate
-                    slipway package install spark --set service.account-token=bank/spark/account --set service.token=bank/spark/token
-                    slipway package install timeseries --set security.login=true --wait
+                    slipway package install spark --set service.account-token=bank/spark/account
+                    slipway package install timeseries --wait
                     """);
             try {
                 followTheGuide(ann);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A developer of a team installs packages without naming them, and switches their logins on and off. */
-@LongTest(guards = {"cassandra", "timeseries", "packages", "monitoring"})
+@LongTest(guards = {"cassandra", "timeseries", "packages", "monitoring", "kafka-connect"})
 @SystemTest(part = Part.SERVICES)
 @Needs(Need.CURL)
 class PackageLoginsSystemTest {
@@ -66,12 +66,11 @@ class PackageLoginsSystemTest {
 
     @Test
     void thePipelineKeepsItsPointsWhileCassandraGetsAndLosesALogin() throws IOException {
-        assertThat(ann.run("slipway package install kafka --set security.login=true"))
-                .contains("broker.bankkafka.l4lb");
+        assertThat(ann.run("slipway package install kafka")).contains("broker.bankkafka.l4lb");
         assertThat(ann.run("slipway package install timeseries")).contains("waits for /bank/cassandra");
         ann.await("slipway app status bank/timeseries/schema", "waits for /bank/cassandra, which does not exist");
         ann.run(
-                "slipway package install cassandra --set cassandra.ring-delay-ms=3000 --set node.unique-hosts=false --wait");
+                "slipway package install cassandra --set security.login=false --set cassandra.ring-delay-ms=3000 --set node.unique-hosts=false --wait");
         ann.run(
                 "slipway service bank/cassandra shell -- -e \"CREATE KEYSPACE k WITH replication = {'class':'SimpleStrategy','replication_factor':1};"
                         + " CREATE TABLE k.t (a text PRIMARY KEY); INSERT INTO k.t (a) VALUES ('kept')\"");
@@ -104,6 +103,30 @@ class PackageLoginsSystemTest {
                 "the points", () -> door("timeseries/api/v1/export?metric=sent").contains("815"));
     }
 
+    @Test
+    void newServicesAreClosedAndFindEachOthersPasswords() throws IOException {
+        assertThat(ann.run("""
+                slipway package install kafka && slipway package install cassandra && slipway package install timeseries --wait
+                printf 'time,watts\\n2026-01-01T00:00:00Z,4711\\n' >power.csv
+                slipway pipeline load power.csv --service bank/timeseries --yes
+                """))
+                .contains("{fromSecret: bank/kafka/password}", cluster.door() + "/service/bank/timeseries");
+        assertThat(door("timeseries/api/v1/export?metric=power")).contains("4711");
+        assertThat(cql()).containsExactly(AUTHENTICATE, ERROR, ERROR);
+        assertThat(ann.run("curl -si " + address("timeseries/query") + "/api/v1/metricnames"))
+                .contains(" 401 ");
+        assertThat(ann.run("slipway service bank/kafka user list")).contains("admin");
+
+        ann.run("slipway package uninstall timeseries --app-id /bank/timeseries --yes");
+        ann.run("slipway package install kafka-connect --wait && slipway package install kairosdb --wait");
+        assertThat(ann.run("slipway service bank/kafka topic list")).contains("bank.kafka-connect.config");
+        String names = "curl -si " + address("kairosdb") + "/api/v1/metricnames";
+        assertThat(ann.run(names)).contains(" 401 ");
+        assertThat(ann.run(names + " -u slipway:wrong")).contains(" 401 ");
+        assertThat(ann.run(names + " -u slipway:$(slipway secret get bank/kairosdb/password)"))
+                .contains("\"results\"");
+    }
+
     private void countWithSpark() throws IOException {
         String keyspace = Slipway.JSON
                 .readTree(ann.run("curl -s -u slipway:$(slipway secret get bank/timeseries/password) "
@@ -116,18 +139,19 @@ class PackageLoginsSystemTest {
                 .asText();
         ann.run("""
                 printf %%s "$SLIPWAY_TOKEN" | slipway secret create bank/spark/account
-                slipway secret create bank/spark/token --generate
-                slipway package install spark --wait --set service.account-token=bank/spark/account --set service.token=bank/spark/token \\
+                slipway package install spark --wait --set service.account-token=bank/spark/account \\
                   --set drivers.secrets=CASSANDRA_PASSWORD=bank/cassandra/password
                 slipway job add -f - <<'END'
                 {"id": "bank.counts", "run": {"cpus": 0.1, "mem": 512, "artifacts": [{"uri": "%s", "destPath": "batch"}],
-                 "secrets": {"a": {"source": "bank/spark/account"}, "t": {"source": "bank/spark/token"}},
-                 "env": {"SLIPWAY_TOKEN": {"secret": "a"}, "SLIPWAY_SPARK_TOKEN": {"secret": "t"}},
+                 "secrets": {"a": {"source": "bank/spark/account"}},
+                 "env": {"SLIPWAY_TOKEN": {"secret": "a"}},
                  "cmd": "slipway spark submit --service bank/spark --wait --class io.slipway.pipeline.batch.RollupProgram --num-executors 1 \
                 --jars $(echo batch/*.jar | tr ' ' ,) batch/pipeline-batch-*.jar --metric sent --cassandra-keyspace %s --cassandra-contact-points %s"}}
                 END
                 slipway job run bank.counts --wait
                 """.formatted(batch, keyspace, address("cassandra")));
+        assertThat(ann.run("curl -si -X POST " + address("spark") + "/v1/submissions/create"))
+                .contains(" 403 ");
         assertThat(door("timeseries/api/v1/rollups?metric=sent")).contains("2026-01-01");
     }
 
@@ -138,7 +162,7 @@ class PackageLoginsSystemTest {
         String query = "monitoring/prometheus/api/v1/query?query=";
         assertThat(
                         ann.run(
-                                "slipway package install monitoring --wait --set prometheus.disk=100 --set prometheus.interval=2"
+                                "slipway package install monitoring --wait --set security.login=false --set prometheus.disk=100 --set prometheus.interval=2"
                                         + " --set 'prometheus.rules=groups: [{name: a, rules: [{record: before, expr: vector(4711)}]}]'"))
                 .contains("It has no login");
         Await.until("a sample", () -> door(query + "before").contains("4711"));

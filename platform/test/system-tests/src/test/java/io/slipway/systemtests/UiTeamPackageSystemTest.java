@@ -34,6 +34,7 @@ class UiTeamPackageSystemTest {
             ui.click("Install");
             ui.sees("/shop/timeseries is being deployed");
             ui.sees("reads from /kafka and stores in /shop/cassandra");
+            ui.sees("{fromSecret: shop/timeseries/password}");
             ui.sees("waits for /shop/cassandra, which does not exist");
             assertThat(ann.cli("package", "install", "cassandra", "--app-id", "/other", "--set", "security.login=true")
                             .exitCode())

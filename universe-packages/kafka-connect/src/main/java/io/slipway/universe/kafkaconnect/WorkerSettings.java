@@ -1,5 +1,6 @@
 package io.slipway.universe.kafkaconnect;
 
+import io.slipway.runtime.web.KafkaLogin;
 import io.slipway.universe.discovery.TaskSettings;
 import java.io.IOException;
 import java.io.StringReader;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  *
  * @param kafka the id of Kafka's app
  * @param servers addresses of a Kafka outside the cluster; empty for that app
- * @param client lines with the settings of all clients, which may hold a password
+ * @param client the settings of all clients, which may hold a password
  * @param more the user's lines, which override all others
  */
 record WorkerSettings(
@@ -26,7 +27,7 @@ record WorkerSettings(
         int healthPort,
         String kafka,
         String servers,
-        String client,
+        Map<String, String> client,
         String more) {
     /** @throws io.slipway.runtime.config.ConfigException with all missing and invalid variables */
     static WorkerSettings of(Map<String, String> environment) {
@@ -39,10 +40,17 @@ record WorkerSettings(
                 task.port("HEALTH"),
                 task.text("CONNECT_KAFKA_APP", "/kafka"),
                 task.text("CONNECT_KAFKA_SERVERS", ""),
-                task.text("CONNECT_KAFKA_CLIENT", ""),
+                client(task),
                 task.text("CONNECT_WORKER_PROPERTIES", ""));
         task.throwIfAny();
         return settings;
+    }
+
+    private static Map<String, String> client(TaskSettings task) {
+        Map<String, String> own = lines(task.text("CONNECT_KAFKA_CLIENT", ""));
+        return own.isEmpty()
+                ? KafkaLogin.settings(task.text("CONNECT_KAFKA_PASSWORD", ""), task.text("CONNECT_KAFKA_CA", ""))
+                : own;
     }
 
     /** The service as commands and secrets name it. */
@@ -59,7 +67,7 @@ record WorkerSettings(
     Map<String, String> properties(String brokers, String proof, Map<String, String> ofPlugins) {
         String group = group();
         Map<String, String> all = new TreeMap<>(ofPlugins);
-        Map<String, String> ofClients = lines(client);
+        Map<String, String> ofClients = new HashMap<>(client);
         ofClients.put("bootstrap.servers", brokers);
         for (String prefix : List.of("", "producer.", "consumer.", "admin.")) {
             ofClients.forEach((name, value) -> all.put(prefix + name, value));

@@ -14,7 +14,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WorkerSettingsTest {
     private static Map<String, String> properties(String client, String more) {
-        return new WorkerSettings("/shop/connect", 0, "host", 1, 2, "/kafka", "", client, more)
+        return WorkerSettings.of(Map.of(
+                        "MARATHON_APP_ID",
+                        "/shop/connect",
+                        "HOST",
+                        "host",
+                        "PORT_REST",
+                        "1",
+                        "PORT_HEALTH",
+                        "2",
+                        "CONNECT_KAFKA_PASSWORD",
+                        "passed",
+                        "CONNECT_KAFKA_CLIENT",
+                        client,
+                        "CONNECT_WORKER_PROPERTIES",
+                        more))
                 .properties("now:1", "proof", Map.of());
     }
 
@@ -30,6 +44,12 @@ class WorkerSettingsTest {
         assertThat(all)
                 .containsEntry("group.id", "shop.connect")
                 .containsEntry("offset.storage.topic", "shop.connect.offset");
+    }
+
+    @Test
+    void thePasswordOfKafkaIsOnlyUsedWithoutOwnSettings() {
+        assertThat(properties("", "").get("producer.sasl.jaas.config")).contains("\"admin\"", "\"passed\"");
+        assertThat(properties("security.protocol=SSL", "")).doesNotContainKey("producer.sasl.jaas.config");
     }
 
     @Test

@@ -93,13 +93,14 @@ public final class RegistryProgram {
                         cluster, store, pushes, settings.retention().shared(), worker))
                 .filter(any -> settings.teams());
         Gate gate = new Gate(logins, distribution, store, pushes, cluster, removed, worker);
-        HttpServer unused = listen(ALL_ADDRESSES, settings.port(), tls, gate);
+        String address = environment.getOrDefault("GATE_ADDRESS", ALL_ADDRESSES);
+        HttpServer unused = listen(address, settings.port(), tls, gate);
         Cleanings cleanings = new Cleanings(
                 new Cleaner(settings.retention(), settings.quiet(), store, distribution, pushes, cluster, clock),
                 settings.cleans());
         ConsoleServer.start(cleanings);
         HealthServer health = HealthServer.start(
-                ALL_ADDRESSES,
+                address,
                 settings.healthPort(),
                 () -> distribution.answers() ? Optional.empty() : Optional.of("Distribution does not answer"));
         NodeOperation warnings = (parameters, progress) ->

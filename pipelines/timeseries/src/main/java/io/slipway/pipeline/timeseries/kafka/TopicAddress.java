@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.kafka;
 
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.runtime.web.KafkaLogin;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetSocketAddress;
@@ -67,27 +68,9 @@ public record TopicAddress(
         Map<String, String> client = new HashMap<>();
         properties.stringPropertyNames().forEach(key -> client.put(key, properties.getProperty(key)));
         client.remove("bootstrap.servers");
-        Map<String, String> passed = passed(settings.text("KAFKA_PASSWORD", ""), settings.text("KAFKA_CA", ""));
+        Map<String, String> passed =
+                KafkaLogin.settings(settings.text("KAFKA_PASSWORD", ""), settings.text("KAFKA_CA", ""));
         return client.isEmpty() ? passed : client;
-    }
-
-    /** The settings for the secrets that the package kafka passes on: its admin's password, and its authority. */
-    private static Map<String, String> passed(String password, String authority) {
-        Map<String, String> client = new HashMap<>();
-        if (!authority.isEmpty()) {
-            client.put("security.protocol", "SSL");
-            client.put("ssl.truststore.type", "PEM");
-            client.put("ssl.truststore.certificates", authority);
-        }
-        if (!password.isEmpty()) {
-            client.put("security.protocol", authority.isEmpty() ? "SASL_PLAINTEXT" : "SASL_SSL");
-            client.put("sasl.mechanism", "SCRAM-SHA-512");
-            client.put(
-                    "sasl.jaas.config",
-                    "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"admin\" password=\""
-                            + password.replace("\\", "\\\\").replace("\"", "\\\"") + "\";");
-        }
-        return client;
     }
 
     /** The same topics at other brokers. */

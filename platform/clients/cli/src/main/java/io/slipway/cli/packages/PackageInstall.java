@@ -9,7 +9,6 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.InstalledApps;
-import io.slipway.deploy.watch.OpenPackage;
 import io.slipway.deploy.watch.OwnPaths;
 import io.slipway.deploy.watch.PackageErrors;
 import io.slipway.deploy.watch.PackageRemoval;
@@ -96,7 +95,6 @@ final class PackageInstall extends ApiCommand {
                 id.isEmpty() ? Optional.empty() : Optional.of(InstalledApps.read(client(), id));
         List<String> apps = started.map(InstalledApps::apps).orElse(List.of());
         warn(warnings(
-                options,
                 apps.stream().flatMap(app -> client().apps().find(app).stream()).toList()));
         checkJava(id, apps);
         if (waitOptions.waits()) {
@@ -132,7 +130,7 @@ final class PackageInstall extends ApiCommand {
     private void tryOut(Packages.Installation order) {
         Json plan = PackageErrors.explained(
                 client(), name, () -> client().packages().planInstall(order));
-        warn(warnings(order.options(), plannedApps(plan)));
+        warn(warnings(plannedApps(plan)));
         if (json()) {
             terminal().json(plan);
         } else {
@@ -190,8 +188,8 @@ final class PackageInstall extends ApiCommand {
 
     private List<String> allWarnings(Packages.Installation order) {
         List<String> all = new ArrayList<>();
-        List<String> ofCluster = warningsOf(client -> all.addAll(
-                warnings(order.options(), plannedApps(client.packages().planInstall(order)))));
+        List<String> ofCluster = warningsOf(
+                client -> all.addAll(warnings(plannedApps(client.packages().planInstall(order)))));
         all.addAll(ofCluster);
         return all;
     }
@@ -201,9 +199,8 @@ final class PackageInstall extends ApiCommand {
     }
 
     /** Those that the cluster does not give. */
-    private List<String> warnings(Json options, List<App> apps) {
+    private List<String> warnings(List<App> apps) {
         List<String> all = new ArrayList<>();
-        OpenPackage.warning(name, options).ifPresent(warning -> all.add(warning + "."));
         List<App> without = apps.stream()
                 .filter(app -> app.json().at("env", "SLIPWAY_TOKEN").isMissing()
                         && app.json().at("env", "SLIPWAY_ACCOUNT_TOKEN").isMissing())

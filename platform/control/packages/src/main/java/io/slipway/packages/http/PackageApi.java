@@ -194,10 +194,16 @@ final class PackageApi {
                                 return CompletableFuture.completedFuture(
                                         installed(definition, null, definition.postInstallNotes(), urls));
                             }
-                            return create(Caller.of(http), requested, request, false)
-                                    .thenApply(made -> first
-                                            ? installedV1(definition, made.id)
-                                            : installed(definition, made.id, made.notes, urls));
+                            return connections
+                                    .hasTls()
+                                    .thenCompose(tls -> create(Caller.of(http), requested, request, false)
+                                            .thenApply(made -> first
+                                                    ? installedV1(definition, made.id)
+                                                    : installed(
+                                                            definition,
+                                                            made.id,
+                                                            Rendering.notes(made.order, urls.origin(tls)),
+                                                            urls)));
                         },
                         worker)
                 .thenApply(answer -> answer);
@@ -211,7 +217,7 @@ final class PackageApi {
                 .thenApply(made -> JSON.objectNode().put("appId", made.id).set("marathonJson", made.rendered));
     }
 
-    private record Created(String id, ObjectNode rendered, Optional<String> notes) {}
+    private record Created(String id, ObjectNode rendered, Rendering.Order order) {}
 
     private CompletableFuture<Created> create(
             Caller caller, Requested requested, InstallRequest request, boolean dryRun) {
@@ -246,16 +252,15 @@ final class PackageApi {
                 .thenComposeAsync(
                         order -> {
                             ObjectNode rendered = requested.render(order);
-                            Optional<String> notes = Rendering.notes(order);
                             return connections
                                     .prepareLogin(caller, rendered, false, dryRun)
                                     .thenCompose(done -> services.install(caller, rendered, dryRun))
-                                    .thenApply(id -> new Created(id, rendered, notes));
+                                    .thenApply(id -> new Created(id, rendered, order));
                         },
                         worker);
     }
 
-    /** Adds the options that lead to the packages which this one uses. */
+    /** Adds the options that close the service, and those that lead to the packages which this one uses. */
     private CompletableFuture<Rendering.Order> connected(Rendering.Order order, Caller caller) {
         return connections
                 .connect(

@@ -20,6 +20,11 @@ record ResourceUrls(String origin) {
         return new ResourceUrls(scheme + "://" + request.headers().first("Host").orElse("localhost"));
     }
 
+    /** The origin, given whether the front door itself has TLS. */
+    String origin(boolean tls) {
+        return tls ? origin.replaceFirst("^http:", "https:") : origin;
+    }
+
     /** Returns a copy of the package with a changed {@code resource}. */
     ObjectNode rewritten(ObjectNode definition) {
         ObjectNode copy = definition.deepCopy();

@@ -8,6 +8,7 @@ import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.PackageDefinition;
 import io.slipway.http.HttpTransport;
 import io.slipway.packages.options.Dependency;
+import io.slipway.packages.options.Safeguards;
 import io.slipway.packages.render.Rendering;
 import io.slipway.runtime.codes.Warning;
 import java.util.List;
@@ -19,33 +20,69 @@ import java.util.stream.Stream;
 
 /** Reads from the scheduler what {@link Neighbours} decides by, only for packages that need it. Thread-safe. */
 public final class Connections {
+    private static final String LOOPBACK = "(localhost|127(\\.[0-9]+){3}):[0-9]+";
+
     private final Upstream marathon;
+    private final CompletableFuture<Upstream> cluster;
     private final Services services;
     private final Logins logins;
     private final Predicate<String> isTeam;
 
-    /** @param isTeam whether a top-level name is that of a team */
-    public Connections(Services services, HttpTransport marathon, Logins logins, Predicate<String> isTeam) {
+    /**
+     * @param cluster the API of the leader, once it answers
+     * @param isTeam whether a top-level name is that of a team
+     */
+    public Connections(
+            Services services,
+            HttpTransport marathon,
+            CompletableFuture<HttpTransport> cluster,
+            Logins logins,
+            Predicate<String> isTeam) {
+        this.cluster = cluster.thenApply(leader -> new Upstream(leader, "Master"));
         this.marathon = new Upstream(marathon, "Marathon");
         this.services = services;
         this.logins = logins;
         this.isTeam = isTeam;
     }
 
-    /** The options of a new installation; see {@link Neighbours#connect}. */
+    /** The options of a new installation; see {@link Safeguards} and {@link Neighbours#connect}. */
     public CompletableFuture<ObjectNode> connect(
             Caller caller, String id, PackageDefinition definition, ObjectNode given) {
         List<Dependency> needed = dependencies(definition);
+        CompletableFuture<ObjectNode> closed = definition
+                .config()
+                .map(Safeguards::new)
+                .filter(safeguards -> !safeguards.isEmpty())
+                .map(safeguards -> features().thenApply(features -> safeguards.forNew(given, features)))
+                .orElseGet(() -> CompletableFuture.completedFuture(given));
         return needed.isEmpty()
-                ? CompletableFuture.completedFuture(given)
-                : around(caller, id, named(needed, given)).thenApply(around -> around.connect(needed, given));
+                ? closed
+                : around(caller, id, named(needed, given))
+                        .thenCombine(closed, (around, options) -> around.connect(needed, options));
+    }
+
+    public CompletableFuture<Boolean> hasTls() {
+        return features().thenApply(features -> features.path("tls").asBoolean());
+    }
+
+    /** Those that the cluster names, and whether only this machine can reach it. */
+    private CompletableFuture<JsonNode> features() {
+        Caller node = new Caller("");
+        return cluster.thenCompose(leader -> leader.get(node, "/system/v1/about")
+                .thenCombine(
+                        leader.get(node, "/v2/leader"),
+                        (about, where) -> about.withObjectProperty("features")
+                                .put("loopback", where.path("leader").asText().matches(LOOPBACK))));
     }
 
     /** The options after an update; see {@link Neighbours#reconnect}. */
     public CompletableFuture<ObjectNode> reconnect(
-            Caller caller, Installed installed, PackageDefinition target, JsonNode sent, ObjectNode merged) {
+            Caller caller, Installed installed, PackageDefinition target, JsonNode sent, ObjectNode asked) {
         List<Dependency> needed = dependencies(target);
         ObjectNode before = installed.options().orElseGet(JsonNodeFactory.instance::objectNode);
+        ObjectNode merged = target.config()
+                .map(schema -> new Safeguards(schema).keep(asked, before))
+                .orElse(asked);
         return needed.isEmpty()
                 ? CompletableFuture.completedFuture(merged)
                 : around(caller, installed.id(), Stream.concat(named(needed, before), named(needed, merged)))

@@ -42,7 +42,7 @@ public final class Logins {
 
     /** Whether the clients of an app need a password. */
     public static boolean isRequired(JsonNode app) {
-        return !secretName(app).isEmpty();
+        return !secretName(app).isEmpty() && !app.path("labels").has(ServiceLabels.PASSWORD_OPTIONAL);
     }
 
     static String secretName(JsonNode app) {

@@ -16,6 +16,9 @@ public final class FixedOptions {
     /** The keyword in the schema. */
     static final String KEYWORD = "immutable";
 
+    /** The keyword of such an option that can still leave its default, while one of these flags beside it is on. */
+    static final String ADDED_WITH = "addedWith";
+
     private FixedOptions() {}
 
     /**
@@ -45,6 +48,20 @@ public final class FixedOptions {
             if (!property.getValue().path(KEYWORD).asBoolean()) {
                 collect(property.getValue(), old, wanted, here, changes);
             } else if (!old.isMissingNode() && !old.equals(wanted)) {
+                List<String> flags = property.getValue()
+                        .path(ADDED_WITH)
+                        .valueStream()
+                        .filter(_ -> old.equals(property.getValue().path("default")))
+                        .map(JsonNode::asText)
+                        .toList();
+                if (flags.stream().anyMatch(flag -> after.path(flag).asBoolean())) {
+                    return;
+                }
+                String section = pointer.replace('/', '.').replaceFirst("^\\.", "") + ".";
+                String remedy = flags.isEmpty()
+                        ? " and cannot be changed"
+                        : "; an update can only add it together with " + section
+                                + String.join("=true or " + section, flags) + "=true";
                 ObjectNode change = JsonNodeFactory.instance.objectNode().put("level", "error");
                 change.putObject("instance").put("pointer", here);
                 changes.add(change.put("domain", "validation")
@@ -52,7 +69,7 @@ public final class FixedOptions {
                         .put(
                                 "message",
                                 "option '" + here.substring(1).replace('/', '.') + "' is " + old
-                                        + " since the installation and cannot be changed"));
+                                        + " since the installation" + remedy));
             }
         });
     }

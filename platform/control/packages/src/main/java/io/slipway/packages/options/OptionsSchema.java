@@ -29,11 +29,13 @@ public final class OptionsSchema {
     /** JSON schema draft 4, with the keywords that {@link FixedOptions} and {@link OptionRules} check. */
     private static final Dialect DIALECT = Dialect.builder(Dialects.getDraft4())
             .keyword(new NonValidationKeyword(FixedOptions.KEYWORD))
+            .keyword(new NonValidationKeyword(FixedOptions.ADDED_WITH))
             .keyword(new NonValidationKeyword(KeptDefaults.KEYWORD))
             .keyword(new NonValidationKeyword(DcosOptions.KEYWORD))
             .keyword(new NonValidationKeyword(Dependency.KEYWORD))
             .keyword(new NonValidationKeyword(Dependency.OPTIONAL))
             .keyword(new NonValidationKeyword(NOTES))
+            .keyword(new NonValidationKeyword(Safeguards.KEYWORD))
             .keyword(new NonValidationKeyword(RemovedOptions.KEYWORD))
             .keyword(new NonValidationKeyword(StoredData.KEYWORD))
             .keywords(

@@ -104,12 +104,18 @@ public final class Rendering {
                 JsonNodeFactory.instance.objectNode().set("resource", resource));
     }
 
-    /** What the user reads after the installation, with its own names and addresses if the package says them. */
-    public static Optional<String> notes(Order order) {
+    /**
+     * What the user reads after the installation, with its own names and addresses if the package says them.
+     *
+     * @param url by which the user has reached the cluster
+     */
+    public static Optional<String> notes(Order order, String url) {
+        ObjectNode context = context(order);
+        context.withObjectProperty("slipway").put("url", url);
         return order.definition
                 .config()
                 .map(config -> config.path(OptionsSchema.NOTES).textValue())
-                .map(notes -> Template.render(notes, context(order), order.definition.name()))
+                .map(notes -> Template.render(notes, context, order.definition.name()))
                 .or(order.definition::postInstallNotes);
     }
 

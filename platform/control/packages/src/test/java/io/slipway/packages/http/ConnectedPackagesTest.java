@@ -78,7 +78,7 @@ class ConnectedPackagesTest {
     @Test
     void passesSecretsOnlyWithinATeamAndNamesRealAddresses() {
         assertThat(install("kafka", "bank/kafka", "'security':{'login':true,'tls':'bank/kafka/tls'}"))
-                .contains("broker.bankkafka.l4lb", "secret bank/kafka/password");
+                .contains("broker.bankkafka.l4lb", "{fromSecret: bank/kafka/password}");
         install("cassandra", "bank/cassandra", LOGIN);
         install("timeseries", "bank/ts", LOGIN);
         assertThat(sink("bank/ts"))
@@ -146,6 +146,90 @@ class ConnectedPackagesTest {
         assertThat(cosmos.secrets).containsEntry("bank/m/password-hash", "hashed another-one");
         cosmos.secrets.put("bank/m/password", "short");
         assertThat(update("bank/m", "", false)).contains("8 to 72 characters");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka", "cassandra", "timeseries", "kairosdb", "monitoring", "spark"})
+    void withLoginsANewServiceHasOneUnlessItIsSwitchedOff(String name) {
+        install(name, "bank/old", "");
+        cosmos.features = "{\"auth\":true}";
+        install(name, "shop/open", "'security':{'login':false}");
+        assertThat(update("bank/old", "", false)).startsWith("200");
+        assertThat(update("shop/open", "", true)).startsWith("200");
+        assertThat(cosmos.secrets).isEmpty();
+
+        assertThat(install(name, "new", "")).startsWith("200");
+        assertThat(update("new", "", true)).startsWith("200");
+        assertThat(cosmos.secrets).containsKey("new/password");
+        assertThat(marathon.apps)
+                .allSatisfy((id, app) -> assertThat(app.path("labels").has("SLIPWAY_SERVICE_PASSWORD"))
+                        .as(id)
+                        .isEqualTo(id.startsWith("/new")));
+    }
+
+    @Test
+    void packagesGetTheGeneratedPasswordsOfThoseThatTheyUse() {
+        cosmos.features = "{\"auth\":true,\"tls\":true}";
+        Stream.of("kafka", "cassandra", "spark", "kafka-connect", "kairosdb", "spark-connect")
+                .forEach(name -> assertThat(install(name, name, "")).startsWith("200 []"));
+        assertThat(install("timeseries", "timeseries", ""))
+                .contains("https://door.example:7070/service/timeseries", "{fromSecret: timeseries/password}");
+        assertThat(sink("timeseries")).contains("kafka/password", "cassandra/password");
+        Map.of(
+                        "/kafka-connect",
+                        "kafka/password",
+                        "/kairosdb",
+                        "cassandra/password",
+                        "/spark-connect",
+                        "spark/password")
+                .forEach((app, secret) -> assertThat(marathon.apps.get(app).findValuesAsText("source"))
+                        .contains(secret));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            value = {
+                "\"\", true, true, true",
+                "\"\", false, true, false",
+                "'teams':false, true, false, false",
+                "'own-certificate':false, true, true, false",
+                "'certificate':'ci/tls', true, true, false"
+            },
+            quoteCharacter = '"')
+    void aRegistryGetsWhatItsOtherOptionsAllow(String security, boolean tls, String teams, String certificate) {
+        cosmos.features = "{\"auth\":true,\"tls\":" + tls + "}";
+        install("registry", "registry", "'node':{'program':'r'},'security':{" + security + "}");
+        assertThat(marathon.apps.get("/registry").at("/env/GATE_TEAMS").asText())
+                .isEqualTo(teams);
+        assertThat(marathon.apps
+                        .get("/registry")
+                        .at("/env/GATE_OWN_CERTIFICATE")
+                        .asText())
+                .isEqualTo(certificate);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.0.0.1:7070, :31500", "127.0.0.1:7070, 127.0.0.1:31500"})
+    void aRegistryListensOnLoopbackIfTheClusterDoes(String leader, String address) {
+        cosmos.leader = leader;
+        install("registry", "registry", "");
+        assertThat(marathon.apps.get("/registry").at("/env/REGISTRY_HTTP_ADDR").asText())
+                .isEqualTo(address);
+    }
+
+    @Test
+    void kafkaOnlyClosesWhenItsPackagesHaveThePassword() {
+        install("kafka", "kafka", "");
+        install("timeseries", "ts", "");
+        assertThat(update("kafka", LOGIN, false)).startsWith("400").contains("security.keep-open=true");
+        assertThat(update("kafka", "'security':{'login':true,'keep-open':true}", false))
+                .startsWith("200");
+
+        String close = "'security':{'keep-open':false}";
+        assertThat(update("kafka", close, false)).startsWith("400").contains("/ts cannot log in");
+        update("ts", "", false);
+        assertThat(update("kafka", close, false)).startsWith("200");
+        assertThat(sink("ts")).contains("kafka/password");
     }
 
     private String install(String name, String id, String options) {

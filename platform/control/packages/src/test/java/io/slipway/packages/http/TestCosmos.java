@@ -84,6 +84,20 @@ final class TestCosmos implements AutoCloseable {
                         Set.of("bank", "shop")::contains,
                         path -> path.endsWith("/backup-key") ? secrets.containsKey(path) : !path.contains("missing")));
         log.start();
+        packages.copyBundlesFrom(new LoopbackTransport(request -> CompletableFuture.completedStage(about(request))));
+    }
+
+    /** The features of the cluster, as JSON. */
+    volatile String features = "{}";
+
+    volatile String leader = "10.0.0.1:7070";
+
+    private HttpResponse about(HttpRequest request) {
+        return switch (request.path()) {
+            case "/system/v1/about" -> HttpResponse.json(200, "{\"features\":" + features + "}");
+            case "/v2/leader" -> HttpResponse.json(200, "{\"leader\":\"" + leader + "\"}");
+            default -> HttpResponse.empty(404);
+        };
     }
 
     /** What nodes answer when they are asked for a report. */

@@ -25,8 +25,8 @@ final class WorkloadGaps {
             "monitoring", List.of("security.login=true"),
             "kafka", List.of("security.login=true", "security.admin-password=SECRET"),
             "registry", List.of("security.users=SECRET", "security.teams=true"),
-            "spark", List.of("service.token=SECRET"),
-            "kairosdb", List.of());
+            "spark", List.of("security.login=true", "service.token=SECRET"),
+            "kairosdb", List.of("security.login=true"));
 
     private WorkloadGaps() {}
 
@@ -165,24 +165,17 @@ final class WorkloadGaps {
     private static Optional<Gap> login(ClusterFacts facts, RunSpec spec) {
         String name = packageOf(spec);
         List<String> options = LOGINS.get(name);
-        if (options == null || options.stream().anyMatch(option -> isSet(spec, option))) {
+        if (options == null) {
             return Optional.empty();
         }
-        String id = installation(spec);
         String cause = "whoever reaches its port can use it and its data";
-        if (options.isEmpty()) {
-            return Optional.of(Gap.of("no-login", id, cause + ", and it cannot have a login", "")
-                    .toAccept());
+        if (options.stream().noneMatch(option -> isSet(spec, option))) {
+            String meanwhile = name.equals("kafka") ? " --set security.keep-open=true" : "";
+            return Optional.of(updating(facts, spec, "no-login", cause, " --set " + options.get(0) + meanwhile));
         }
-        String set = " --set " + options.get(0);
-        return Optional.of(
-                name.equals("kafka")
-                        ? Gap.of(
-                                "no-login",
-                                id,
-                                cause + "; only a new installation can have a login",
-                                "slipway package install kafka --set service.name=NAME" + set)
-                        : updating(facts, spec, "no-login", cause, set));
+        return isSet(spec, "security.keep-open")
+                ? Optional.of(updating(facts, spec, "no-login", cause, " --set security.keep-open=false"))
+                : Optional.empty();
     }
 
     private static Optional<Gap> confinement(ClusterFacts facts, RunSpec spec) {

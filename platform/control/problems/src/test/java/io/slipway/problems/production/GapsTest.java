@@ -106,6 +106,8 @@ class GapsTest {
         install("kafka", "/a/kafka", 3, "{'security':{'login':false,'admin-password':''}}");
         install("kafka", "/b/kafka", 3, "{'security':{'admin-password':'b/admin'}}");
         install("cassandra", "/b/cassandra", 3, "{'security':{'login':true}}");
+        install("kairosdb", "/b/kairosdb", 1, "{'security':{'login':true}}");
+        install("spark", "/b/spark", 1, "{'security':{'login':true}}");
         install("registry", "/registry", 1, "no JSON");
         install("monitoring", "/stopped", 0, "{}");
         install("edge", "/edge", 1, "{}");
@@ -123,6 +125,18 @@ class GapsTest {
                         "no-login:/registry",
                         "one-edge:/edge",
                         "unconfined:/ops");
+    }
+
+    @Test
+    void kafkaGetsItsLoginInTwoSteps() {
+        install("kafka", "/a", 3, "{}");
+        install("kafka", "/b", 3, "{'security':{'login':true,'keep-open':true}}");
+
+        assertThat(ClusterGaps.find(facts()))
+                .map(Gap::next)
+                .containsExactly(
+                        "slipway package update kafka --app-id /a --set security.login=true --set security.keep-open=true",
+                        "slipway package update kafka --app-id /b --set security.keep-open=false");
     }
 
     @Test

@@ -119,6 +119,16 @@ function withOpenDependencies(config) {
   return open;
 }
 
+/** The cluster decides on a flag such as the login if it is left out, so each other choice must be sent. */
+function withSafeguards(config, isNew) {
+  const flags = Object.values(config?.properties ?? {}).flatMap(section => Object.values(section.properties ?? {}));
+  for (const flag of flags.filter(one => one.onWith)) {
+    if (isNew && session.get().about.features[flag.onWith]) flag.default = true;
+    else delete flag.default;
+  }
+  return config;
+}
+
 /** A draft must not take back what others have changed since. One that would is dropped. */
 function resumed(draft, before) {
   const { base, options } = parse(drafts.read(draft) ?? '').value ?? {};
@@ -135,7 +145,7 @@ function Steps({ definition, app, installed, reviewing }) {
   const [options, setOptions] = useState(() => earlier ?? before ?? inOwnFolder(definition));
   const [result, setResult] = useState(null);
   const [planned, setPlanned] = useState();
-  const sections = useMemo(() => optionSections(withOpenDependencies(definition.config)), [definition]);
+  const sections = useMemo(() => optionSections(withSafeguards(withOpenDependencies(definition.config), !app)), [definition]);
   const work = useWork();
   const named = { packageName: definition.name, packageVersion: definition.version, options };
   const update = (call, more) => cosmos(call, { appId: app, packageVersion: definition.version, options, replace: true, ...more }, 1,

@@ -60,8 +60,8 @@ record SparkSettings(
         problems.check(
                 task.account().isEmpty() || !token.isEmpty(),
                 "the service has an account token, so the cluster has logins, but no token of its own: without one,"
-                        + " everybody who reaches its port can run programs. Create a secret and set the option"
-                        + " service.token to its path");
+                        + " everybody who reaches its port can run programs. Set the option security.login, or"
+                        + " service.token to the path of a secret");
         problems.throwIfAny();
         return new SparkSettings(
                 task,

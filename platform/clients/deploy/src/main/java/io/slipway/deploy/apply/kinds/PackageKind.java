@@ -14,7 +14,6 @@ import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.release.Releaser;
 import io.slipway.deploy.watch.InstalledApps;
-import io.slipway.deploy.watch.OpenPackage;
 import io.slipway.deploy.watch.PackageErrors;
 import io.slipway.deploy.watch.PackageRemoval;
 import java.util.Base64;
@@ -148,11 +147,6 @@ final class PackageKind extends ObjectKind {
                     ? client.packages().planInstall(order(change))
                     : client.packages().planUpdate(update(change), false);
         });
-        if (step.action() == Step.Action.CREATE) {
-            OpenPackage.warning(
-                            step.after().get("package").text(""), step.after().get(OPTIONS))
-                    .ifPresent(warning -> cluster.warn(object.placed(warning)));
-        }
         Packages.Planned plain = new Packages.Planned(List.of(), rendered);
         Optional<Packages.Planned> planned = step.action() == Step.Action.UPDATE ? planned(step) : Optional.empty();
         planned.ifPresent(_ -> cluster.deletes(object, () -> client.packages().deletions(update(change))));

@@ -8,12 +8,11 @@ import io.slipway.http.MetricsPage;
 import io.slipway.http.PathParameters;
 import io.slipway.http.Router;
 import io.slipway.runtime.metrics.Metrics;
+import io.slipway.runtime.web.ServiceLogin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -104,8 +103,9 @@ public final class SparkApi {
     }
 
     private static boolean hasToken(HttpRequest request, String token) {
-        String given = request.headers().first(TOKEN).orElse("");
-        return MessageDigest.isEqual(token.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
+        return ServiceLogin.same(token, request.headers().first(TOKEN).orElse(""))
+                || ServiceLogin.accepts(
+                        token, request.headers().first("Authorization").orElse(""));
     }
 
     private static HttpResponse page() {
