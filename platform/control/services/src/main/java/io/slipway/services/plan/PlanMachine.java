@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  *       the node itself says that it may stop. A replacement also needs {@link Copies}. The task to end
  *       is recorded, so it is never ended twice.
  *   <li>Pending to Started in the plan {@code update}: the node runs the present definition, so no task is ended.
+ *       A step with a question leaves that to the node.
  *   <li>Pending to Complete: the node says that it needs no restart, or the app has no such instance any more. After a
  *       scale-in, the surplus nodes leave before any other is restarted.
  *   <li>Pending to Complete: the step is an operation on a node that the plan replaces later, and the node is not
@@ -192,7 +193,7 @@ public final class PlanMachine {
         if (absent.isPresent()) {
             return delayed(step, absent.get());
         }
-        if (updates && node.current()) {
+        if (updates && node.current() && step.work().unless().isEmpty()) {
             return Optional.of(step.started(node.index(), "", now));
         }
         if (step.work().kind() == Work.Kind.RESTART && !node.obstacle().isEmpty()) {

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -228,6 +229,27 @@ class PlanMachineTest {
     private static ServiceState changing(ServiceState.Node... nodes) {
         return new ServiceState(
                 "/db", nodes.length, "d", List.of(), List.of(nodes), Map.of(ServiceSpec.LABEL, "{}"), List.of(), true);
+    }
+
+    @Test
+    void anUpdateRestartsAnUpdatedNodeOnlyIfItSaysThatItNeedsThat() {
+        ServiceSpec spec = ServiceSpec.of("/db", Map.of(ServiceSpec.LABEL, """
+            {"plans":{"update":{"phases":[{"name":"again","steps":[{"restart":true,"unless":"up-to-date"}]}]}}}
+            """));
+        ServiceState state = resident(
+                1,
+                new ServiceState.Node(0, "a", "RUNNING", true, "10.0.0.1", Map.of("health", 1), true, false, null, ""));
+        PlanRun run = Planner.create("r", "update", spec, state, Map.of(), NOW);
+
+        for (boolean upToDate : List.of(true, false)) {
+            Function<Request, Optional<Reply>> replies = request -> Optional.of(new Reply.Answer(
+                    upToDate
+                            || !(request instanceof Request.Ask ask
+                                    && ask.question().equals("up-to-date")),
+                    "so"));
+            assertThat(PlanMachine.next(run, state, replies, NOW).run().steps().map(StepRun::task))
+                    .containsExactly(upToDate ? "" : "a");
+        }
     }
 
     @Test
