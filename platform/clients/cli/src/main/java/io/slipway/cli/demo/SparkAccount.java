@@ -27,7 +27,7 @@ record SparkAccount(SlipwayClient client) {
     }
 
     boolean exists() {
-        return client.secrets().describe(TOKEN).isPresent();
+        return client.hasFeature("auth") && client.secrets().describe(TOKEN).isPresent();
     }
 
     /** @param cassandra the id of the pipeline's Cassandra */
