@@ -105,7 +105,9 @@ class KafkaGetsLoginSystemTest {
     }
 
     private void install(int nodes) {
-        admin.run("slipway package install kafka --wait --set security.login=false --set node.count=" + nodes);
+        admin.run("slipway package install kafka --wait --set security.login=false"
+                + " --set 'node.jvm-options=-XX:+UseSerialGC -XX:TieredStopAtLevel=1' --set metrics.enabled=false --set node.count="
+                + nodes);
         brokers = String.join(
                 ",", admin.run("slipway service kafka endpoints broker").strip().split("[,\\s]+"));
     }

@@ -106,7 +106,8 @@ class PackageLoginsSystemTest {
     @Test
     void newServicesAreClosedAndFindEachOthersPasswords() throws IOException {
         assertThat(ann.run("""
-                slipway package install kafka && slipway package install cassandra && slipway package install timeseries --wait
+                slipway package install kafka && slipway package install cassandra &&
+                    slipway package install timeseries --wait
                 printf 'time,watts\\n2026-01-01T00:00:00Z,4711\\n' >power.csv
                 slipway pipeline load power.csv --service bank/timeseries --yes
                 """))

@@ -145,7 +145,8 @@ function Steps({ definition, app, installed, reviewing }) {
   const [options, setOptions] = useState(() => earlier ?? before ?? inOwnFolder(definition));
   const [result, setResult] = useState(null);
   const [planned, setPlanned] = useState();
-  const sections = useMemo(() => optionSections(withSafeguards(withOpenDependencies(definition.config), !app)), [definition]);
+  const sections = useMemo(
+    () => optionSections(withSafeguards(withOpenDependencies(definition.config), !app)), [definition]);
   const work = useWork();
   const named = { packageName: definition.name, packageVersion: definition.version, options };
   const update = (call, more) => cosmos(call, { appId: app, packageVersion: definition.version, options, replace: true, ...more }, 1,
