@@ -36,6 +36,7 @@ import io.slipway.membership.Leadership;
 import io.slipway.node.master.Components;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
+import io.slipway.packages.install.OwnAccounts;
 import io.slipway.probes.PrometheusClient;
 import io.slipway.problems.ClusterProblems;
 import io.slipway.problems.ProblemSources;
@@ -198,7 +199,8 @@ record EarlierHome(
                         new LoopbackTransport(new Router()),
                         password -> password,
                         team -> false,
-                        path -> true));
+                        path -> true,
+                        OwnAccounts.NONE));
     }
 
     /** Starts audit log, problems, alerts and backups, which send and store nothing. Returns the API of the last. */

@@ -93,11 +93,11 @@ class CiDemoTest {
     }
 
     @Test
-    void requiresAClusterWithoutLogins() {
+    void refusesAClusterOfOthers() {
         door.on("GET /acs/api/v1/auth/whoami", 200, "{\"uid\":\"admin\"}");
         CommandRun run = ci("--controller", "hudson");
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.err()).contains("this cluster requires a login", "--home");
+        assertThat(run.err()).contains("may have other users", "--home");
     }
 
     private HttpResponse note(String what, int status) {

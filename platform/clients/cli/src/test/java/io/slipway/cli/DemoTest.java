@@ -196,7 +196,7 @@ class DemoTest {
                         "Points stored 16",
                         "ARSON 9",
                         "THEFT 7",
-                        "Chart: " + query.url() + "/");
+                        "Chart: " + door.url() + "/service/timeseries/");
         Json created = Json.parse(door.bodies("POST /v2/apps").get(2));
         assertThat(created.get("cmd").text("")).endsWith("io.slipway.pipeline.timeseries.SourceProgram");
         assertThat(created.get("env").toString())
@@ -257,7 +257,7 @@ class DemoTest {
         Json result = Json.parse(run.out());
         assertThat(result.get("rowsSent").number(0)).isEqualTo(10);
         assertThat(result.get("byType").toString()).isEqualTo("{\"ARSON\":9,\"THEFT\":7}");
-        assertThat(result.get("chart").text("")).isEqualTo(query.url() + "/");
+        assertThat(result.get("chart").text("")).isEqualTo(door.url() + "/service/timeseries/");
         assertThat(cluster.labels("/kafka").get("SLIPWAY_DEMO").isMissing())
                 .as("existing packages are not labelled as the demo's")
                 .isTrue();

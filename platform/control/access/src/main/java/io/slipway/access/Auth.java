@@ -35,6 +35,7 @@ import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,7 @@ import java.util.stream.Collectors;
 public final class Auth implements AutoCloseable {
     private static final UnitHealth.Unit UNIT =
             new UnitHealth.Unit("slipway-auth", "Slipway Logins", "Logs users in, and checks them at the provider");
+    private static final Duration PACKAGE_TOKEN = Duration.ofDays(366);
     private static final int WORKERS = 2;
     private static final int PROVIDER_THREADS = 16;
 
@@ -65,6 +67,7 @@ public final class Auth implements AutoCloseable {
     private final Runnable onClose;
     private final Passwords passwords;
     private final Directory directory;
+    private final Sessions sessions;
     private final Callers callers;
     private final Audit audit;
     private final EventLog events;
@@ -112,7 +115,7 @@ public final class Auth implements AutoCloseable {
                 cryptoExecutor,
                 keys);
         this.clock = loop.clock();
-        Sessions sessions = new Sessions(
+        this.sessions = new Sessions(
                 directory::accounts,
                 tokens,
                 ids,
@@ -293,6 +296,21 @@ public final class Auth implements AutoCloseable {
     public CompletableFuture<Boolean> createFirst(String uid, String password) {
         return CompletableFuture.supplyAsync(() -> passwords.hash(password), cryptoExecutor)
                 .thenCompose(hash -> directory.createFirst(Directory.First.person(uid, hash)));
+    }
+
+    /** Whether an {@code Authorization} field is that of an admin. */
+    public boolean isAdmin(String field) {
+        return config.on() && callers.isAdmin(field);
+    }
+
+    /** Gives a package an account that is a developer of its path, and returns its token. Earlier ones end. */
+    public CompletableFuture<String> newAccount(PathId path) {
+        String uid = "package@" + String.join(".", path.segments().reversed());
+        return directory
+                .putPackageAccount(uid, new Grant(Role.DEVELOPER, path))
+                .thenCompose(_ -> directory.firstKey())
+                .thenCompose(_ -> directory.issue(uid, "own-account", PACKAGE_TOKEN))
+                .thenApply(issued -> sessions.text(issued.token(), issued.key()));
     }
 
     /** Stops the threads. Requests that are being handled fail. */

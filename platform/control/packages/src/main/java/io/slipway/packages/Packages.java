@@ -12,6 +12,7 @@ import io.slipway.packages.install.Connections;
 import io.slipway.packages.install.Consequences;
 import io.slipway.packages.install.Logins;
 import io.slipway.packages.install.Managers;
+import io.slipway.packages.install.OwnAccounts;
 import io.slipway.packages.install.Removal;
 import io.slipway.packages.install.Services;
 import io.slipway.packages.repository.Repositories;
@@ -121,7 +122,13 @@ public final class Packages implements AutoCloseable {
                         services,
                         marathon,
                         cluster,
-                        new Logins(access.secrets, access.hasSecret, access.bcrypt, context.ids(), worker),
+                        new Logins(
+                                access.secrets,
+                                access.hasSecret,
+                                access.bcrypt,
+                                access.accounts,
+                                context.ids(),
+                                worker),
                         access.isTeam),
                 consequences,
                 new Removal(services, clean, consequences, mesos, config.scheduler()),
@@ -147,7 +154,8 @@ public final class Packages implements AutoCloseable {
             HttpTransport services,
             UnaryOperator<String> bcrypt,
             Predicate<String> isTeam,
-            Predicate<String> hasSecret) {}
+            Predicate<String> hasSecret,
+            OwnAccounts accounts) {}
 
     private static void onLeadershipChange(CleanRemoval clean, boolean leads) {
         if (leads) {

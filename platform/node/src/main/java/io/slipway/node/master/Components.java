@@ -42,6 +42,7 @@ import io.slipway.http.paths.Started;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.http.JobsApi;
 import io.slipway.jobs.http.ReleaseRuns;
+import io.slipway.marathonapi.PathId;
 import io.slipway.master.AddressCheck;
 import io.slipway.master.Master;
 import io.slipway.master.health.ClusterHealth;
@@ -69,6 +70,7 @@ import io.slipway.overview.images.ClusterImagesApi;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
 import io.slipway.packages.http.CosmosHandler;
+import io.slipway.packages.install.OwnAccounts;
 import io.slipway.probes.AgentImages;
 import io.slipway.probes.AgentPorts;
 import io.slipway.probes.AgentTags;
@@ -303,7 +305,9 @@ public final class Components {
                         shared.onBehalf(shared.plans().handler(), ""),
                         new Passwords()::hash,
                         name -> shared.teams().view().teams().get(name) != null,
-                        path -> shared.secrets().find(path).isPresent()));
+                        path -> shared.secrets().find(path).isPresent(),
+                        new OwnAccounts(
+                                shared.auth()::isAdmin, id -> shared.auth().newAccount(PathId.absolute(id)))));
         // Not before the log is read: it deletes the files of bundles that it does not know.
         context.opened().thenRun(() -> packages.copyBundlesFrom(context.leader()));
         return Started.serving(packages.handler()).withHealth(packages::health).withClose(packages::close);

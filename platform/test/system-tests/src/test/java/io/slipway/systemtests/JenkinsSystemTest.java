@@ -68,6 +68,7 @@ class JenkinsSystemTest {
         slipway = Slipway.at("http://127.0.0.1:" + Ports.free());
         demonstrated = WAR == null ? demo("--json", "--controller", "hudson") : demo("--json", "--war", WAR);
         assertThat(demonstrated.exitCode()).as(demonstrated.err()).isZero();
+        slipway.logInAsOwner(Map.of("SLIPWAY_CONFIG", folder.resolve("config").toString()));
         jenkins = new JenkinsDriver(slipway, "jenkins");
         installPool();
     }
@@ -85,7 +86,13 @@ class JenkinsSystemTest {
                 List.of("demo", "ci", "--home", folder.resolve("home").toString()));
         arguments.addAll(List.of(options));
         return Slipway.run(
-                Map.of("SLIPWAY_URL", slipway.url(), "DOCKER_HOST", "unix://" + engine.socket()),
+                Map.of(
+                        "SLIPWAY_URL",
+                        slipway.url(),
+                        "SLIPWAY_CONFIG",
+                        folder.resolve("config").toString(),
+                        "DOCKER_HOST",
+                        "unix://" + engine.socket()),
                 Duration.ofMinutes(15),
                 arguments.toArray(String[]::new));
     }

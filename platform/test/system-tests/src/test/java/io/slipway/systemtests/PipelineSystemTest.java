@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,7 +59,7 @@ class PipelineSystemTest {
                 "SLIPWAY_HOME", folder.resolve("home").toString(),
                 "SLIPWAY_RESOURCES", "cpus:4;mem:10240;disk:30000;" + Ports.forTasks());
         first = succeeds("demo");
-        slipway.useTokenOf(environment);
+        slipway.logInAsOwner(environment);
     }
 
     @AfterAll
@@ -78,13 +79,45 @@ class PipelineSystemTest {
     @Order(1)
     void theDemoStartsAClusterAndStoresEveryRowOfTheSampleInChunks() throws IOException {
         assertThat(first.err()).contains("cluster: started at " + slipway.url());
-        assertThat(first.out()).contains(queryUrl());
+        assertThat(link()).startsWith(slipway.url() + "/login?token=").endsWith("&to=/service/timeseries/");
         assertThat(rowsOfQuery()).isEqualTo(expected);
         assertThat(Slipway.at(endpoint("timeseries/schema"))
+                        .with(List.of(
+                                "Authorization",
+                                "Bearer "
+                                        + succeeds("secret", "get", "timeseries/password")
+                                                .out()
+                                                .strip()))
                         .json("/storage")
                         .path("format")
                         .asText())
                 .isEqualTo("chunks");
+    }
+
+    /** The table of SECURITY.md for a laptop. Each port that is open is in docs/reference/data-services.md. */
+    @Test
+    @Order(2)
+    void anotherUserOfTheMachineNeedsALogin() throws IOException {
+        assertThat(Slipway.at(slipway.url()).get("/service/timeseries/").statusCode())
+                .isEqualTo(401);
+        assertThat(Stranger.reach(slipway).entrySet().stream().map(port -> port.getKey() + ": " + port.getValue()))
+                .containsExactly(
+                        "/cassandra cql: login",
+                        "/cassandra health: open",
+                        "/cassandra metrics: open",
+                        "/cassandra storage: open",
+                        "/kafka broker: login",
+                        "/kafka controller: login",
+                        "/kafka health: open",
+                        "/kafka metrics: open",
+                        "/kafka named: login",
+                        "/timeseries/query http: login",
+                        "/timeseries/query metrics: open",
+                        "/timeseries/schema health: open",
+                        "/timeseries/schema http: login",
+                        "/timeseries/schema metrics: open",
+                        "/timeseries/sink http: login",
+                        "/timeseries/sink metrics: open");
     }
 
     @Test
@@ -125,7 +158,7 @@ class PipelineSystemTest {
                         "--window-size=1280,1600",
                         "--virtual-time-budget=20000",
                         "--dump-dom",
-                        queryUrl() + "/")
+                        link())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .redirectOutput(output.toFile())
                 .start();
@@ -233,13 +266,13 @@ class PipelineSystemTest {
 
     private static TreeMap<String, String> rowsOfQuery() throws IOException {
         HttpResponse<String> response =
-                slipway.send("POST", queryUrl() + "/api/v1/datapoints/query", CrimeRows.query());
+                slipway.send("POST", "/service/timeseries/api/v1/datapoints/query", CrimeRows.query());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return CrimeRows.ofQuery(Slipway.JSON.readTree(response.body()));
     }
 
-    private static String queryUrl() {
-        return endpoint("timeseries/query");
+    private static String link() {
+        return first.out().replaceFirst("(?s).*Chart: +(\\S+).*", "$1");
     }
 
     private static String endpoint(String app) {

@@ -70,8 +70,9 @@ final class Slipway implements AutoCloseable {
         return start(Map.of("SLIPWAY_CONFIG", home.resolveSibling("config").toString()), home, List.of(options));
     }
 
-    /** From now on, requests have the token that {@code slipway auth token} prints with these variables. */
-    void useTokenOf(Map<String, String> environment) {
+    /** From now on, commands have these variables, and requests the token that commands find with them. */
+    void logInAsOwner(Map<String, String> environment) {
+        login = environment;
         Outcome printed = run(environment, MINUTE, "auth", "token", "--url", url);
         assertThat(printed.exitCode()).as(printed.err()).isZero();
         token = printed.out().strip();
@@ -191,8 +192,7 @@ final class Slipway implements AutoCloseable {
                 .filter(line -> line.startsWith("  agent  "))
                 .count();
         if (!options.contains("--auth") && !options.contains("--no-login")) {
-            login = variables;
-            useTokenOf(login);
+            logInAsOwner(variables);
         }
         if (!options.contains("--auth") || !login.isEmpty()) {
             awaitAgents();

@@ -51,7 +51,7 @@ final class CiDemo {
         boolean started = local.start(System.getProperty("slipway.launcher"));
         CiResources resources = resources();
         try {
-            resources.check(wanted);
+            resources.check(wanted, context.ownerToken(url).isPresent());
         } catch (CommandException | DeployException e) {
             if (started) {
                 local.stopUnlessUsed(true);
@@ -199,9 +199,10 @@ final class CiDemo {
             return variables() + """
                 commit=$(cat "$ARTIFACTS/latest")
                 jar=$ARTIFACTS/$commit/greeting.jar
+                [ -z "${SLIPWAY_TOKEN:-}" ] || SLIPWAY_TOKEN=$(slipway secret get %s)
                 slipway deploy -f "$ARTIFACTS/$commit/app.json" \\
                   --commit "$commit" --artifact "$jar" --var stage=demo --var instances=1 --var artifact="file:$jar"
-                """;
+                """.formatted(CiResources.TOKEN);
         }
     }
 }

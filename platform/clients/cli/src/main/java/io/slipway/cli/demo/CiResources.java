@@ -6,6 +6,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.InstalledPackage;
+import io.slipway.client.Policies;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
@@ -37,6 +38,12 @@ final class CiResources {
 
     private static final String GROUP = "/demo";
     static final String AGENTS = "jenkins-agents";
+    /** The secret with the token of the pool and its builds, on a cluster with logins. */
+    static final String TOKEN = AGENTS + "/demo-account";
+
+    /** Builds and the service use files in the demo's folder, so they have to run as the user who owns it. */
+    private static final List<String> UNCONFINED = List.of("/" + AGENTS, APP);
+
     private static final List<String> CONTROLLERS = List.of("jenkins", "hudson");
 
     /** In installation order. */
@@ -80,9 +87,10 @@ final class CiResources {
                                             .with("sha256", ""));
         }
 
-        private Json agentOptions() {
+        private Json agentOptions(boolean logins) {
             String connection = controller == CiDemoCommand.Controller.hudson ? "tcp" : "websocket";
             return Json.object()
+                    .with("service", Json.object().with("account-token", logins ? TOKEN : ""))
                     .with("controller", Json.object().with("connection", connection))
                     .with(
                             "agents",
@@ -92,11 +100,15 @@ final class CiResources {
         }
     }
 
-    /** Checks what would make {@link #install} fail, instead of waiting for failed tasks. */
-    void check(Wanted wanted) {
-        if (usersLogIn()) {
+    /**
+     * Checks what would make {@link #install} fail, instead of waiting for failed tasks.
+     *
+     * @param own whether the user has started the cluster
+     */
+    void check(Wanted wanted, boolean own) {
+        if (!own && usersLogIn()) {
             throw new CommandException(
-                    "this cluster requires a login, so its builds need tokens, which the demo does not create.\n"
+                    "the demo's builds would not be confined, and this cluster may have other users.\n"
                             + "Run it on a separate cluster: 'slipway demo ci --url http://127.0.0.1:7171 --home"
                             + " /tmp/demo'.");
         }
@@ -128,9 +140,14 @@ final class CiResources {
     /** Installs what is missing and waits until it is ready. */
     void install(Wanted wanted) {
         String controller = wanted.controller().name();
+        boolean logins = usersLogIn();
+        if (logins && !installed().contains(AGENTS)) {
+            UNCONFINED.forEach(path -> client.policies().allow(path, List.of("unconfined"), Policies.Existing.FORCE));
+            account().create(UNCONFINED);
+        }
         // One after the other: the pool needs the token that the controller creates when it starts.
-        for (Map.Entry<String, Json> each :
-                List.of(Map.entry(controller, wanted.controllerOptions()), Map.entry(AGENTS, wanted.agentOptions()))) {
+        for (Map.Entry<String, Json> each : List.of(
+                Map.entry(controller, wanted.controllerOptions()), Map.entry(AGENTS, wanted.agentOptions(logins)))) {
             if (!installed().contains(each.getKey())) {
                 note(each.getKey());
             }
@@ -138,6 +155,10 @@ final class CiResources {
                     .with(each.getKey(), each.getValue())
                     .await();
         }
+    }
+
+    private DemoAccount account() {
+        return new DemoAccount(client, "demo-ci", TOKEN);
     }
 
     private boolean usersLogIn() {
@@ -239,6 +260,10 @@ final class CiResources {
             cleanUp.remove(resources);
             removeEmptyGroup();
             secrets.forEach(name -> client.secrets().remove(JobServer.SERVICE + "/" + name, true));
+        }
+        if (usersLogIn() && !installed().contains(AGENTS) && account().exists()) {
+            account().remove();
+            UNCONFINED.forEach(path -> client.policies().reset(path, Policies.Existing.FORCE));
         }
         cleanUp.listRemaining();
         return any;

@@ -91,7 +91,7 @@ final class Demo {
                 timing.seconds,
                 points.byType(),
                 counts ? batch.run(definitions, query) : null,
-                query.url() + "/");
+                context.link(local.url().resolve("/service/timeseries/").toString()));
     }
 
     /** If the demo cannot run, it leaves no empty cluster behind: the next one finds a Java added meanwhile. */

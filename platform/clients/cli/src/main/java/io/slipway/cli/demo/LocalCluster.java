@@ -30,6 +30,10 @@ final class LocalCluster {
         this.limit = limit;
     }
 
+    URI url() {
+        return url;
+    }
+
     /**
      * Starts a cluster if none responds.
      *

@@ -52,6 +52,12 @@ public final class Callers {
         return new LoginPage(sessions);
     }
 
+    /** Whether an {@code Authorization} field has the token of an admin. */
+    public boolean isAdmin(String field) {
+        return text(field).map(token -> session(token, false)).orElse(null) instanceof Caller.Known known
+                && known.identity().mayAdminister();
+    }
+
     Caller of(HttpRequest request) {
         List<String> fields = request.headers().all(AUTHORIZATION);
         if (fields.size() > 1) {

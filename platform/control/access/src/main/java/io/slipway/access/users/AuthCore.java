@@ -99,6 +99,17 @@ public final class AuthCore implements Core<AuthRecord> {
                 .orElseGet(() -> add(wanted));
     }
 
+    /** @throws AuthError if a user of that name has a password or a key */
+    Decision<AuthRecord, Void, User> replace(User user) {
+        if (accounts.user(user.uid())
+                .filter(old -> !old.canLogIn() && old.remote().isEmpty())
+                .isEmpty()) {
+            return create(user);
+        }
+        return new Decision<>(
+                List.of(new AuthRecord.UserRemoved(user.uid()), new AuthRecord.UserSet(user)), List.of(), user);
+    }
+
     private Decision<AuthRecord, Void, User> add(User user) {
         if (accounts.users().size() >= USERS_MAX) {
             throw AuthError.invalid("there are " + USERS_MAX + " users already, which is the limit");

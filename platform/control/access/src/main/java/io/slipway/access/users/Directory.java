@@ -128,6 +128,13 @@ public final class Directory {
         return shell.submit((state, now) -> state.putCiAccount(new User(uid, "", "", "", stamp, now, List.of(grant))));
     }
 
+    /** Creates an account without a password and with only this role. It replaces one of that name, and its tokens. */
+    public CompletableFuture<User> putPackageAccount(String uid, Grant grant) {
+        String stamp = ids.hex(16);
+        return shell.submit((state, now) ->
+                state.replace(new User(uid, "The package " + grant.path(), "", "", stamp, now, List.of(grant))));
+    }
+
     /** Ends the roles that the settings of single sign-on give to groups at and below a path. */
     public CompletableFuture<Boolean> revokeGroupRoles(PathId path) {
         return shell.submit((state, now) -> new Decision<>(

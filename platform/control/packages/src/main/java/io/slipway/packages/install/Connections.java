@@ -2,6 +2,7 @@ package io.slipway.packages.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.CosmosException;
@@ -47,7 +48,8 @@ public final class Connections {
 
     /** The options of a new installation; see {@link Safeguards} and {@link Neighbours#connect}. */
     public CompletableFuture<ObjectNode> connect(
-            Caller caller, String id, PackageDefinition definition, ObjectNode given) {
+            Caller caller, String id, PackageDefinition definition, ObjectNode sent) {
+        ObjectNode given = logins.accounts().addTo(sent, MissingNode.getInstance(), caller, id, definition);
         List<Dependency> needed = dependencies(definition);
         CompletableFuture<ObjectNode> closed = definition
                 .config()
@@ -80,9 +82,10 @@ public final class Connections {
             Caller caller, Installed installed, PackageDefinition target, JsonNode sent, ObjectNode asked) {
         List<Dependency> needed = dependencies(target);
         ObjectNode before = installed.options().orElseGet(JsonNodeFactory.instance::objectNode);
-        ObjectNode merged = target.config()
+        ObjectNode kept = target.config()
                 .map(schema -> new Safeguards(schema).keep(asked, before))
                 .orElse(asked);
+        ObjectNode merged = logins.accounts().addTo(kept, before, caller, installed.id(), target);
         return needed.isEmpty()
                 ? CompletableFuture.completedFuture(merged)
                 : around(caller, installed.id(), Stream.concat(named(needed, before), named(needed, merged)))
@@ -106,7 +109,7 @@ public final class Connections {
 
     /** Another package that is still starting may create a secret below its id, as Jenkins does for its agents. */
     private CompletableFuture<Void> requireSecrets(Caller caller, ObjectNode rendered) {
-        List<String> missing = logins.missing(rendered);
+        List<String> missing = logins.missing(caller, rendered);
         if (missing.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }

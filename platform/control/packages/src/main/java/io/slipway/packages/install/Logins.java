@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Creates the secret {@code ID/password} of a package that requires a login, and {@code ID/backup-key} of one that
@@ -21,23 +22,35 @@ import java.util.function.UnaryOperator;
 public final class Logins {
     private static final String STORE = "/secrets/v1/secret/default/";
     private static final String BACKUP_KEY = "/backup-key";
+    private static final String USERS = "-users";
     private static final String FOLDERS = "([a-z0-9][a-z0-9.-]*/)+";
     private static final int PASSWORD_BYTES = 20;
 
     private final Upstream secrets;
     private final Predicate<String> exists;
     private final UnaryOperator<String> bcrypt;
+    private final OwnAccounts accounts;
     private final Ids ids;
     private final Executor worker;
 
     /** @param worker computes the hashes */
     public Logins(
-            HttpTransport secrets, Predicate<String> exists, UnaryOperator<String> bcrypt, Ids ids, Executor worker) {
+            HttpTransport secrets,
+            Predicate<String> exists,
+            UnaryOperator<String> bcrypt,
+            OwnAccounts accounts,
+            Ids ids,
+            Executor worker) {
+        this.accounts = accounts;
         this.secrets = new Upstream(secrets, "Secrets");
         this.exists = exists;
         this.bcrypt = bcrypt;
         this.ids = ids;
         this.worker = worker;
+    }
+
+    OwnAccounts accounts() {
+        return accounts;
     }
 
     /** Whether the clients of an app need a password. */
@@ -58,20 +71,37 @@ public final class Logins {
      * The paths of the secrets without which the tasks of a rendered app or group cannot start, and that neither exist
      * nor are provided. A secret that no task gets may be one that the package's program creates.
      */
-    List<String> missing(JsonNode rendered) {
+    List<String> missing(Caller caller, JsonNode rendered) {
         String id = Rendering.id(rendered);
         boolean provides = rendered.findValue(ServiceLabels.PASSWORD) != null;
-        List<String> provided =
-                provides ? List.of(id + "/password", id + "/password-hash", id + BACKUP_KEY) : List.of(id + BACKUP_KEY);
+        List<String> provided = provides
+                ? List.of(id + "/password", id + "/password-hash", id + "/password" + USERS, id + BACKUP_KEY)
+                : List.of(id + BACKUP_KEY);
         return rendered.findParents("secrets").stream()
                 .flatMap(app -> app.findValuesAsText("secret").stream().map(name -> source(app, name)))
                 .map(path -> path.replaceFirst("^/", ""))
                 .filter(path -> !path.isEmpty() && !provided.contains("/" + path) && !exists.test(path))
+                .filter(path -> !(path.equals(OwnAccounts.secret(id))
+                        && accounts.isAdmin().test(caller.authorization())))
                 .toList();
     }
 
     /** Provides what a rendered app or group needs. Fails with a {@link CosmosException}. */
     public CompletableFuture<Void> provide(Caller caller, JsonNode rendered) {
+        String id = Rendering.id(rendered);
+        String token = OwnAccounts.secret(id);
+        return rendered.findValuesAsText("source").contains(token)
+                        && token.matches(FOLDERS + "own-account")
+                        && !exists.test(token)
+                        && accounts.isAdmin().test(caller.authorization())
+                ? accounts.newToken()
+                        .apply(id)
+                        .thenCompose(text -> create(caller, token, text))
+                        .thenCompose(_ -> provideKey(caller, rendered))
+                : provideKey(caller, rendered);
+    }
+
+    private CompletableFuture<Void> provideKey(Caller caller, JsonNode rendered) {
         String key = Rendering.id(rendered).substring(1) + BACKUP_KEY;
         return rendered.findValuesAsText("source").contains(key)
                         && key.matches(FOLDERS + "backup-key")
@@ -91,24 +121,28 @@ public final class Logins {
         }
         return create(caller, path, ids.hex(PASSWORD_BYTES))
                 .thenComposeAsync(
-                        password -> used.contains(path + "-hash")
-                                ? provideHash(caller, path, password.strip())
-                                : CompletableFuture.completedFuture(null),
+                        password -> Stream.of(path + "-hash", path + USERS)
+                                .filter(used::contains)
+                                .findFirst()
+                                .map(hash -> provideHash(caller, path, hash, password.strip()))
+                                .orElseGet(() -> CompletableFuture.completedFuture(null)),
                         worker);
     }
 
     /** The hash is followed by its password, so that a task without bcrypt sees whether it is out of date. */
-    private CompletableFuture<Void> provideHash(Caller caller, String path, String password) {
+    private CompletableFuture<Void> provideHash(Caller caller, String path, String hash, String password) {
         if (!password.matches("[!-~]{8,72}")) {
             throw new CosmosException(CosmosError.of(
                     "InvalidPassword",
                     "The secret [" + path + "] must have 8 to 72 characters of ASCII, without spaces"));
         }
-        String wanted = bcrypt.apply(password) + " " + password;
-        return create(caller, path + "-hash", wanted)
+        String wanted = hash.endsWith(USERS)
+                ? "slipway:" + bcrypt.apply(password) + "\n# " + password // a file of htpasswd
+                : bcrypt.apply(password) + " " + password;
+        return create(caller, hash, wanted)
                 .thenCompose(stored -> stored.endsWith(" " + password)
                         ? CompletableFuture.completedFuture(null)
-                        : write(caller, "PATCH", path + "-hash", wanted).thenAccept(done -> {}));
+                        : write(caller, "PATCH", hash, wanted).thenAccept(done -> {}));
     }
 
     /** Returns the value that the secret has afterwards. Writing comes first, because only that checks the user. */

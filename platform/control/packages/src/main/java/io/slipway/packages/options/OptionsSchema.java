@@ -26,6 +26,9 @@ public final class OptionsSchema {
     /** The keyword with the template of the notes for one installation. */
     public static final String NOTES = "installedNotes";
 
+    /** The keyword of an option {@code service.account-token} whose account can be generated. */
+    public static final String OWN_ACCOUNT = "ownAccount";
+
     /** JSON schema draft 4, with the keywords that {@link FixedOptions} and {@link OptionRules} check. */
     private static final Dialect DIALECT = Dialect.builder(Dialects.getDraft4())
             .keyword(new NonValidationKeyword(FixedOptions.KEYWORD))
@@ -34,6 +37,7 @@ public final class OptionsSchema {
             .keyword(new NonValidationKeyword(DcosOptions.KEYWORD))
             .keyword(new NonValidationKeyword(Dependency.KEYWORD))
             .keyword(new NonValidationKeyword(Dependency.OPTIONAL))
+            .keyword(new NonValidationKeyword(OWN_ACCOUNT))
             .keyword(new NonValidationKeyword(NOTES))
             .keyword(new NonValidationKeyword(Safeguards.KEYWORD))
             .keyword(new NonValidationKeyword(RemovedOptions.KEYWORD))

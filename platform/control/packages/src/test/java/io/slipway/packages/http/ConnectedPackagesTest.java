@@ -218,6 +218,34 @@ class ConnectedPackagesTest {
     }
 
     @Test
+    void aPlainRegistryGetsAFileWithItsUser() {
+        cosmos.features = "{\"auth\":true}";
+        install("registry", "registry", "");
+        assertThat(marathon.apps.get("/registry").at("/secrets/users/source").asText())
+                .isEqualTo("registry/password-users");
+        assertThat(cosmos.secrets.get("registry/password-users"))
+                .isEqualTo("slipway:hashed\n# " + cosmos.secrets.get("registry/password"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spark", "jenkins-agents"})
+    void onlyAnAdminGivesAFrameworkAnAccountAndAnyUpdateKeepsIt(String name) {
+        install(name, "bank/theirs", "");
+        assertThat(marathon.apps.get("/bank/theirs").at("/secrets/account")).isEmpty();
+
+        cosmos.admin = true;
+        install(name, "own", "");
+        cosmos.admin = false;
+        update("own", "", true);
+
+        assertThat(marathon.apps.get("/own").at("/secrets/account/source").asText())
+                .isEqualTo("own/own-account");
+        assertThat(cosmos.secrets)
+                .containsEntry("own/own-account", "the token of /own")
+                .hasSize(1);
+    }
+
+    @Test
     void kafkaOnlyClosesWhenItsPackagesHaveThePassword() {
         install("kafka", "kafka", "");
         install("timeseries", "ts", "");

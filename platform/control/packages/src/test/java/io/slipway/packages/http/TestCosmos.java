@@ -9,6 +9,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
+import io.slipway.packages.install.OwnAccounts;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
 import io.slipway.runtime.component.ComponentContext;
@@ -82,13 +83,19 @@ final class TestCosmos implements AutoCloseable {
                         new LoopbackTransport(request -> CompletableFuture.completedStage(report(request))),
                         password -> "hashed",
                         Set.of("bank", "shop")::contains,
-                        path -> path.endsWith("/backup-key") ? secrets.containsKey(path) : !path.contains("missing")));
+                        path -> path.matches(".*/(backup-key|own-account)")
+                                ? secrets.containsKey(path)
+                                : !path.contains("missing"),
+                        new OwnAccounts(_ -> admin, id -> CompletableFuture.completedFuture("the token of " + id))));
         log.start();
         packages.copyBundlesFrom(new LoopbackTransport(request -> CompletableFuture.completedStage(about(request))));
     }
 
     /** The features of the cluster, as JSON. */
     volatile String features = "{}";
+
+    /** Whether callers are admins of a cluster with logins. */
+    volatile boolean admin;
 
     volatile String leader = "10.0.0.1:7070";
 

@@ -24,7 +24,7 @@ final class WorkloadGaps {
             "timeseries", List.of("security.login=true"),
             "monitoring", List.of("security.login=true"),
             "kafka", List.of("security.login=true", "security.admin-password=SECRET"),
-            "registry", List.of("security.users=SECRET", "security.teams=true"),
+            "registry", List.of("security.users=SECRET", "security.teams=true", "security.login=true"),
             "spark", List.of("security.login=true", "service.token=SECRET"),
             "kairosdb", List.of("security.login=true"));
 
