@@ -86,6 +86,7 @@ class InstallDataTest {
         prepare();
         install();
         stores.forEach(Writes::awaitWrite);
+        new Exposure(shell, hosts, outside).check("redis:7", 6379);
         Instant backup;
         try (ScheduledExecutorService client = Executors.newSingleThreadScheduledExecutor()) {
             var _ = client.scheduleWithFixedDelay(

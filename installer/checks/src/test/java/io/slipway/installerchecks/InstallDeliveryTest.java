@@ -11,10 +11,9 @@ import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -152,25 +151,29 @@ class InstallDeliveryTest {
         int number = gitea.openPullRequest("greeting");
         job.succeeded(2);
         String preview = "pr-" + number + ".shop.example.com";
-        assertThat(visit(preview)).as("without its login").contains(" 401 ");
+        assertThat(visit(preview)).as("no password without TLS").contains(" 503 ");
+        atDesk("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout site.key -out site.crt"
+                + " -subj /CN=site -addext 'subjectAltName=DNS:*.shop.example.com'"
+                + " && cat site.crt site.key | slipway secret create edge/certificates/site");
+        Commands.await(
+                "the certificate", Duration.ofMinutes(3), () -> visit(preview).contains(" 301 ") ? true : null);
+        assertThat(visitSecurely(preview, "--include")).as("without its login").contains(" 401");
         String password = admin.attempt("slipway secret get shop/pr-" + number + "/login")
                 .said()
                 .strip();
-        String login = "Authorization: Basic "
-                + Base64.getEncoder().encodeToString(("ann:" + password).getBytes(StandardCharsets.UTF_8));
-        assertThat(Visitors.visit(edge(), preview, login))
-                .as("its own database")
-                .isEqualTo("Hi, visitor 1");
+        String login = "--user 'ann:" + password + "'";
+        assertThat(visitSecurely(preview, login)).as("its own database").isEqualTo("Hi, visitor 1");
 
         greet("Hello");
         job.succeeded(3);
-        assertThat(Visitors.visit(edge(), preview, login)).isEqualTo("Hello, visitor 2");
+        assertThat(visitSecurely(preview, login)).isEqualTo("Hello, visitor 2");
         assertThat(visit(PRODUCTION)).isEqualTo("Welcome, visitor 2");
         assertThat(atDesk("slipway preview list")).contains("/shop/pr-" + number);
         assertThat(leftovers(number)).contains("/web", "/db/users/store");
         assertThat(admin.attempt("slipway network check /shop/pr-" + number + "/web /shop/production/db")
                         .said())
                 .contains("has not shared the port with shop:previews");
+        atDesk("slipway secret delete edge/certificates/site --yes");
         Commands.Outcome beyondItsShare =
                 admin.attempt("SLIPWAY_TOKEN=$(slipway secret get shop/deploy-token) slipway app scale /shop/pr-"
                         + number + "/web 9");
@@ -227,7 +230,9 @@ class InstallDeliveryTest {
     private void anExportMakesTheSameCluster() {
         String image = atDesk("slipway app image /shop/production/web").strip();
         String tag = "docker://" + image.substring(0, image.indexOf('@'));
+        atDesk("slipway network share /registry --with OUTSIDE");
         atDesk(SKOPEO + "--preserve-digests --src-creds admin:$SLIPWAY_TOKEN " + tag + " dir:image");
+        atDesk("slipway network share /registry --with OUTSIDE --remove");
         atDesk("age-keygen -o age.key; slipway export exported --age $(age-keygen -y age.key)");
 
         installer.run("uninstall", "--yes").orFail();
@@ -237,7 +242,9 @@ class InstallDeliveryTest {
         atDesk("slipway apply exported --dry-run || code=$?; test $code = 6");
         atDesk("slipway package install registry --wait --set node.program=docker-registry --set security.teams=true"
                 + " --set service.host=" + hosts.get(1).address());
+        atDesk("slipway network share /registry --with OUTSIDE");
         atDesk(SKOPEO + "--preserve-digests --dest-creds admin:$SLIPWAY_TOKEN dir:image " + tag);
+        atDesk("slipway network share /registry --with OUTSIDE --remove");
         atDesk("slipway apply exported");
 
         atDesk("slipway apply exported --dry-run"); // with a difference its exit code is 6
@@ -270,6 +277,12 @@ class InstallDeliveryTest {
 
     private String visit(String host) {
         return Visitors.visit(edge(), host);
+    }
+
+    private String visitSecurely(String host, String options) {
+        return atDesk("curl -sS --noproxy '*' -m 30 --cacert site.crt --resolve %s:443:%s %s https://%1$s/"
+                        .formatted(host, edge(), options))
+                .strip();
     }
 
     private String edge() {

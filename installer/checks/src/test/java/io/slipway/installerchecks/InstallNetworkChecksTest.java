@@ -29,11 +29,11 @@ class InstallNetworkChecksTest {
         first.root("ip route add 10.201.7.0/24 dev eth0");
         second.root("dpkg --purge conntrack");
         PackageFolder.download(site.folder("packages"), second, "conntrack").offerTo(second);
-        drop(second, "udp dport 4799");
-        describe(2, "network: true");
-        assertThat(said(1, "deploy")).contains("no packet arrives", "nothing was changed");
+        drop(second, "udp dport { 4798, 4799 }");
         describe(2);
-        assertThat(said(0, "deploy")).contains("warning: the container network is off");
+        assertThat(said(1, "deploy")).contains("no packet arrives", "network: false", "nothing was changed");
+        describe(2, "network: false");
+        said(0, "deploy");
 
         drop(second, "udp dport 4799 ip length > 1420");
         describe(2, "network: true", "network-teams: closed");

@@ -250,7 +250,7 @@ class InstallNetworkTest {
                 .as("the network after a deploy")
                 .isFalse();
         // The agents still list the forbidden probes, so closing needs force.
-        for (String command : List.of("on", "watch", "close --force")) {
+        for (String command : List.of("on", "watch", "close --force", "close --ports --force")) {
             change("slipway network " + command);
         }
         check("the open connections after 'close'", kept, any -> true);

@@ -72,6 +72,7 @@ class InstallProductionTest {
     void threeCommandsGiveAClusterThatSurvivesItsFirstWeek() throws IOException {
         prepare();
         followThePage();
+        new Exposure(shell, hosts, outside).check("nginx:1.28", 80);
         aDatabaseIsBackedUpAndReadBack();
         aPatchWaitsForAJob();
         aTaskIsStoppedAtItsDiskAndADatabaseIsWarned();
@@ -173,12 +174,11 @@ class InstallProductionTest {
         Await.value(
                 "the first read-back",
                 SOON,
-                () -> Set.copyOf(gaps())
-                                .equals(Set.of("logs-not-forwarded", "no-floating-address:/edge", "plain-network"))
+                () -> Set.copyOf(gaps()).equals(Set.of("logs-not-forwarded", "no-floating-address:/edge"))
                         ? true
                         : null);
         shell.run(
-                "slipway health --production --accept logs-not-forwarded --accept plain-network --accept no-floating-address:/edge --reason 'a test'");
+                "slipway health --production --accept logs-not-forwarded --accept no-floating-address:/edge --reason 'a test'");
         shell.run("slipway health --production");
     }
 

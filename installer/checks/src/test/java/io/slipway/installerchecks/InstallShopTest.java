@@ -43,6 +43,7 @@ class InstallShopTest {
             Workstation admin = Workstation.ofAdmin(installer, hosts.get(0));
             admin.importPackages("edge");
             admin.run("slipway package install registry --wait --set node.disk=500 --set security.login=false");
+            admin.run("slipway network share /registry --with OUTSIDE");
             admin.run("slipway package install edge --wait --set service.public=false");
             String edge = TwoTeams.parse(admin.door().get("/v2/apps/edge"))
                     .at("/app/tasks/0/host")

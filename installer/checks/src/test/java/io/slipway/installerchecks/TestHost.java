@@ -46,7 +46,7 @@ class TestHost {
         for (String folder : List.of("/run", "/run/lock", "/tmp:exec")) {
             arguments.addAll(List.of("--tmpfs", folder));
         }
-        arguments.addAll(List.of("--volume", "/mnt/disk", "--cgroupns", "private", image));
+        arguments.addAll(List.of("--device", "/dev/net/tun", "--volume", "/mnt/disk", "--cgroupns", "private", image));
         engine.docker(arguments.toArray(String[]::new));
         admit(key);
         // Docker would wait for two minutes, because systemd manages no interface here.

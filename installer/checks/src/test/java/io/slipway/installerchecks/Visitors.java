@@ -10,8 +10,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Sends one request after the other to a host name at edge. None is repeated. */
 final class Visitors implements AutoCloseable {
@@ -27,16 +25,11 @@ final class Visitors implements AutoCloseable {
     }
 
     /** Returns the body of a good response, and otherwise its first line or the error. */
-    static String visit(String edge, String host, String... fields) {
+    static String visit(String edge, String host) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(edge, 80), LIMIT_MILLIS);
             socket.setSoTimeout(LIMIT_MILLIS);
-            socket.getOutputStream()
-                    .write(("GET / HTTP/1.0\r\nHost: " + host + "\r\n"
-                                    + Stream.of(fields)
-                                            .map(field -> field + "\r\n")
-                                            .collect(Collectors.joining()) + "\r\n")
-                            .getBytes(US_ASCII));
+            socket.getOutputStream().write(("GET / HTTP/1.0\r\nHost: " + host + "\r\n\r\n").getBytes(US_ASCII));
             String response = new String(socket.getInputStream().readAllBytes(), US_ASCII);
             return response.matches("(?s)HTTP/1.[01] 200 .*\r\n\r\n.*")
                     ? response.substring(response.indexOf("\r\n\r\n")).strip()
