@@ -57,7 +57,7 @@ final class Stranger {
         if (name.equals("cql")) {
             return ByteBuffer.wrap(exchange(port, bytes(CQL_STARTUP), 5)).get(4) == CQL_AUTHENTICATE ? "login" : "open";
         }
-        byte[] request = "GET /status HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+        byte[] request = "GET /status HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
         String status = new String(exchange(port, request, "HTTP/1.1 200".length()), StandardCharsets.US_ASCII);
         return status.endsWith(" 401") ? "login" : "open";
     }

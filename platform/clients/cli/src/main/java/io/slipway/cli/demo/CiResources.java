@@ -90,7 +90,9 @@ final class CiResources {
         private Json agentOptions(boolean logins) {
             String connection = controller == CiDemoCommand.Controller.hudson ? "tcp" : "websocket";
             return Json.object()
-                    .with("service", Json.object().with("account-token", logins ? TOKEN : ""))
+                    .with(
+                            "service",
+                            logins ? Json.object().with("account-token", TOKEN).with("role", AGENTS) : Json.object())
                     .with("controller", Json.object().with("connection", connection))
                     .with(
                             "agents",

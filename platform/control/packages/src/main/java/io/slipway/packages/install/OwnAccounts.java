@@ -39,7 +39,10 @@ public record OwnAccounts(Predicate<String> isAdmin, Function<String, Completabl
             return options;
         }
         ObjectNode with = options.deepCopy();
-        with.withObjectProperty("service").put("account-token", secret(id));
+        ObjectNode service = with.withObjectProperty("service").put("account-token", secret(id));
+        if (!service.has("role")) {
+            service.put("role", id.split("/", -1)[1]); // a developer's framework can have no other
+        }
         return with;
     }
 }
