@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Makes KairosDB ask for the password. Jetty only takes it from a file.
 (umask 077 && printf 'slipway: %s,user\n' "$PASSWORD" >conf/users) || exit 1
 echo 'login { org.eclipse.jetty.jaas.spi.PropertyFileLoginModule required file="conf/users"; };' >conf/jaas.conf

@@ -94,7 +94,7 @@ final class BatchDemo {
                 .orElse(List.of());
         BatchJob.Metric metric = BatchJob.Metric.of(stored);
         Json definition = BatchJob.definition(pipeline, program(), metric, new SparkAccount(client).exists());
-        Job unused = job().isPresent()
+        Job _ = job().isPresent()
                 ? client.jobs().update(BatchJob.ID, definition)
                 : client.jobs().create(definition);
         String run = client.jobs().start(BatchJob.ID).id();
