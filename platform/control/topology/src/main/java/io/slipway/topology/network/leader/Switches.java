@@ -51,7 +51,7 @@ record Switches(Survey survey, ClusterNetwork network) {
         if (Math.abs(next.teams().compareTo(before.teams())) > 1) {
             network.change(state -> state.with(state.settings().with(true, TeamMode.REPORT)))
                     .join();
-            var unused = survey.awaitPlan(agents);
+            var _ = survey.awaitPlan(agents);
         }
         network.change(state -> state.with(
                         state.settings().with(next.containers(), next.teams()).with(outside)))
