@@ -308,7 +308,6 @@ public final class Auth implements AutoCloseable {
         String uid = "package@" + String.join(".", path.segments().reversed());
         return directory
                 .putPackageAccount(uid, new Grant(Role.DEVELOPER, path))
-                .thenCompose(_ -> directory.firstKey())
                 .thenCompose(_ -> directory.issue(uid, "own-account", PACKAGE_TOKEN))
                 .thenApply(issued -> sessions.text(issued.token(), issued.key()));
     }

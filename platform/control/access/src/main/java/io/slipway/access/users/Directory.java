@@ -229,6 +229,10 @@ public final class Directory {
 
     /** Creates an API token. */
     public CompletableFuture<Issued> issue(String uid, String name, Duration life) {
+        return firstKey().thenCompose(_ -> issueNow(uid, name, life));
+    }
+
+    private CompletableFuture<Issued> issueNow(String uid, String name, Duration life) {
         String id = ids.hex(16);
         return shell.submit((state, now) -> {
             SigningKey key = state.accounts()
