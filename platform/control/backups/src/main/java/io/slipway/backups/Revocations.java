@@ -1,174 +1,134 @@
 package io.slipway.backups;
 
+import io.slipway.backups.RevocationNotes.Place;
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.store.BackupLocation;
 import io.slipway.backups.store.BackupStore;
 import io.slipway.backups.store.StoredEpochs;
-import io.slipway.http.HttpError;
-import io.slipway.json.JsonCodec;
 import io.slipway.membership.epoch.Epochs;
-import io.slipway.runtime.files.Sha256;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps revoked access revoked after a restore. The leader notes in the backup location what it has revoked. A leader
- * that finds the notes of another epoch revokes the same, and then continues them. {@link #check} runs on the loop.
+ * Keeps revoked access revoked after a restore, with {@link RevocationNotes} in the backup location. A single master
+ * also has them in its home, for backups that were taken by hand. Thread-safe.
  */
-public final class Revocations {
+public final class Revocations implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Revocations.class);
-    private static final int DIGEST_LENGTH = 24;
-    private static final String UNKNOWN = "Access that was revoked since the backup works again, because ";
+    private static final int CLOSE_SECONDS = 5;
 
     private final Rights rights;
     private final Epochs epochs;
+    private final Optional<Path> home;
+    private final boolean restored;
+    private final RevocationNotes inHome;
+    private final RevocationNotes inLocation;
     private final CompletableFuture<List<String>> repeated = new CompletableFuture<>();
     private CompletableFuture<?> running = CompletableFuture.completedFuture(true);
-    private volatile Optional<Noted> noted = Optional.empty();
-    private volatile boolean caughtUp;
+    private Supplier<CompletableFuture<?>> last = () -> running;
 
-    /**
-     * The file. It names rights by digests, because it is not encrypted.
-     *
-     * @param epoch when the epoch of its writer began, in milliseconds
-     */
-    private record Notes(long epoch, Set<String> given, Set<String> revoked, Set<String> denied) {}
-
-    /** What this leader has last written, and where. */
-    private record Noted(BackupRecord.Settings settings, Set<String> given, Set<String> denied) {}
-
-    public Revocations(Rights rights, Epochs epochs) {
+    /** @param home a folder of this master, if it is the only one */
+    public Revocations(Rights rights, Epochs epochs, Optional<Path> home) {
         this.rights = rights;
         this.epochs = epochs;
+        this.home = home;
+        this.restored = epochs.isAdopting();
+        this.inHome = new RevocationNotes(rights);
+        this.inLocation = new RevocationNotes(rights);
     }
 
-    /** Completes after the leader's first look at the location, with lines for the report of a restore. */
+    /** Completes after the leader's first look at the notes, with lines for the report of a restore. */
     public CompletableFuture<List<String>> repeated() {
         return repeated;
     }
 
     /** Another leader may have written meanwhile. */
     void forget() {
-        noted = Optional.empty();
+        inLocation.forget();
     }
 
     /**
-     * Compares the notes with the log, unless nothing has changed.
+     * Compares the notes with the log, unless that is under way.
      *
      * @param own false for a trial copy, which only reads the notes of the original
      */
-    void check(
+    synchronized void check(
             BackupRecord.Settings settings,
             boolean own,
             Function<BackupLocation, BackupStore> stores,
             Executor blocking) {
-        if (running.isDone() && (settings.schedule().isPresent() || !repeated.isDone())) {
-            running = CompletableFuture.runAsync(() -> look(settings, own && !epochs.isAdopting(), stores), blocking);
+        Optional<Place> location = settings.schedule()
+                .map(schedule -> new Place(
+                        schedule.location().toString(),
+                        "slipway-" + settings.series() + ".revoked",
+                        () -> stores.apply(schedule.location()),
+                        store -> new StoredEpochs(store).exchange(epochs)));
+        last = () -> CompletableFuture.runAsync(() -> look(location, own), blocking);
+        if (running.isDone() && (location.isPresent() || home.isPresent() || !repeated.isDone())) {
+            running = last.get();
         }
     }
 
-    private void look(BackupRecord.Settings settings, boolean writes, Function<BackupLocation, BackupStore> stores) {
-        if (settings.schedule().isEmpty()) {
-            giveUp("the cluster had no schedule of backups");
-        } else if (writes ? !noted.equals(Optional.of(present(settings))) : !caughtUp) {
-            try (BackupStore store = stores.apply(settings.schedule().get().location())) {
-                compare(store, settings, writes);
-            } catch (BackupException e) {
-                LOG.debug("cannot compare revocations with the location; the next backup reports that", e);
-                giveUp(e.getMessage() + ". It is revoked again as soon as the location answers");
-            }
-        }
+    /** Notes the last changes, because a restore may follow at once. */
+    @Override
+    public synchronized void close() {
+        Supplier<CompletableFuture<?>> again = last;
+        running = running.handle((_, _) -> again).thenCompose(look -> look.get());
+        running.copy()
+                .orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
+                .handle((_, _) -> true)
+                .join();
     }
 
-    private void giveUp(String why) {
-        repeated.complete(rights.given().isEmpty() ? List.of() : List.of(UNKNOWN + why + "."));
-    }
-
-    private Noted present(BackupRecord.Settings settings) {
-        return new Noted(
-                settings,
-                rights.given().stream().map(Revocations::digest).collect(Collectors.toCollection(TreeSet::new)),
-                new TreeSet<>(rights.denied()));
-    }
-
-    private void compare(BackupStore store, BackupRecord.Settings settings, boolean writes) {
-        String name = "slipway-" + settings.series() + ".revoked";
-        Optional<Notes> stored =
-                Optional.of(name).filter(store.list()::containsKey).flatMap(_ -> read(store, name));
-        Optional<Long> epoch = writes
-                ? new StoredEpochs(store)
-                        .exchange(epochs)
-                        .map(own -> own.began().toEpochMilli())
-                : Optional.empty();
-        if (writes && epoch.isEmpty()) {
-            return;
-        }
-        Optional<Notes> own = stored.filter(notes -> epoch.equals(Optional.of(notes.epoch())));
-        if (stored.isEmpty()) {
-            giveUp("the location has no notes of it");
-        } else if (own.isEmpty() && !caughtUp) {
-            repeated.complete(repeat(stored.get()));
-        }
-        repeated.complete(List.of());
-        caughtUp = true;
-        if (writes) {
-            Noted now = present(settings);
-            Set<String> revoked = new TreeSet<>(stored.map(Notes::revoked).orElse(Set.of()));
-            own.ifPresent(notes -> revoked.addAll(notes.given()));
-            revoked.removeAll(now.given());
-            if (stored.isPresent() || !now.given().isEmpty()) {
-                store.put(name, JsonCodec.PLAIN.bytes(new Notes(epoch.get(), now.given(), revoked, now.denied())));
-            }
-            noted = Optional.of(now);
-        }
-    }
-
-    /** A damaged file counts as none, so that the next change replaces it. */
-    private static Optional<Notes> read(BackupStore store, String name) {
-        try {
-            return Optional.of(JsonCodec.PLAIN.read(store.get(name), Notes.class));
-        } catch (IllegalArgumentException e) {
-            LOG.warn("{} in the backup location is damaged: {}", name, e.getMessage());
-            return Optional.empty();
-        }
-    }
-
-    private List<String> repeat(Notes notes) {
-        Set<String> denied = rights.denied();
-        notes.denied().stream().filter(entry -> !denied.contains(entry)).forEach(rights::deny);
+    private void look(Optional<Place> location, boolean own) {
         List<String> report = new ArrayList<>();
-        for (Rights.Right right : rights.given()) {
-            if (notes.revoked().contains(digest(right))) {
-                report.add(revoke(right));
-            }
+        Optional<String> lackOfHome = compare(inHome, placeInHome(), true, report);
+        Optional<String> lack = compare(inLocation, location, own, report);
+        if (!repeated.isDone()
+                && lackOfHome.isPresent()
+                && lack.isPresent()
+                && !rights.given().isEmpty()) {
+            report.add("Access that was revoked since the backup works again, because " + lack.get() + ".");
         }
-        report.forEach(line -> LOG.info("{}", line));
-        return report;
+        repeated.complete(report);
     }
 
-    private static String revoke(Rights.Right right) {
+    private Optional<Place> placeInHome() {
+        return home.flatMap(folder -> epochs.current()
+                .map(epoch -> new Place(
+                        folder.toString(),
+                        epoch.lineage() + ".revoked",
+                        new BackupLocation(folder.toString(), "", "", "", "")::open,
+                        _ -> epochs.current())));
+    }
+
+    /** Returns why it has applied no notes. */
+    private Optional<String> compare(RevocationNotes notes, Optional<Place> place, boolean own, List<String> report) {
+        if (place.isEmpty()) {
+            return Optional.of("the cluster had no schedule of backups");
+        }
         try {
-            right.revoke().run();
-            return "Revoked again: " + right.name() + ".";
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof HttpError refusal) {
-                return "Works again, although it was revoked: " + right.name() + ". " + refusal.getMessage();
+            Optional<List<String>> applied = restored ? notes.apply(place.get()) : Optional.empty();
+            applied.ifPresent(report::addAll);
+            if (own && !epochs.isAdopting()) {
+                notes.update(place.get());
             }
-            throw e;
+            return applied.isPresent() ? Optional.empty() : Optional.of("the location has no notes of it");
+        } catch (BackupException e) {
+            LOG.debug(
+                    "cannot compare revocations with {}; a backup would fail too",
+                    place.get().address(),
+                    e);
+            return Optional.of(e.getMessage() + ". It is revoked again as soon as the location answers");
         }
-    }
-
-    private static String digest(Rights.Right right) {
-        return Sha256.of(right.name() + "\n" + right.version()).substring(0, DIGEST_LENGTH);
     }
 }

@@ -36,6 +36,7 @@ class RevocationsTest {
     private final Ids ids = new Ids(new Random(1));
     private BackupStore store;
     private boolean reachable = true;
+    private Optional<Path> home = Optional.empty();
     private Master first;
     private MemoryDisk backup;
 
@@ -59,7 +60,7 @@ class RevocationsTest {
                             new EpochFiles.Memory(new HashMap<>()),
                             _ -> {}),
                     Optional.of(new Epochs.Restore(time.now(), 0)).filter(_ -> restored));
-            revocations = new Revocations(this, epochs);
+            revocations = new Revocations(this, epochs, home);
             backups = new ScheduledBackups(
                     context,
                     log,
@@ -171,6 +172,23 @@ class RevocationsTest {
     }
 
     @Test
+    void aSingleMasterWithoutAScheduleFindsTheNotesInItsHomeUpToItsStop(@TempDir Path folder) {
+        home = Optional.of(folder);
+        MemoryDisk disk = new MemoryDisk();
+        Master single = new Master("prod", disk, false, "ann", "bob");
+        backup = disk.copy();
+        single.users.remove("ann");
+        single.revocations.close();
+
+        assertThat(restore("ann", "bob").revocations.repeated()).isCompletedWithValue(List.of("Revoked again: ann."));
+        home = Optional.of(folder.resolve("another"));
+        assertThat(restore("ann", "bob").revocations.repeated().join())
+                .singleElement()
+                .asString()
+                .contains("works again", "no schedule");
+    }
+
+    @Test
     void aTrialCopyReadsTheNotesAndWritesNone() {
         first.users.remove("ann");
         pass();
@@ -178,6 +196,9 @@ class RevocationsTest {
         assertThat(trial.users).containsExactly("bob");
         trial.users.clear();
         pass();
+        assertThat(new Master("trial", backup.copy(), false, "ann").users)
+                .as("given again in the copy")
+                .containsExactly("ann");
 
         assertThat(restore("ann", "bob").users).containsExactly("bob");
     }

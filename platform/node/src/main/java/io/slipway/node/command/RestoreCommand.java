@@ -181,7 +181,7 @@ final class RestoreCommand implements Callable<Integer> {
                             .map(time -> "The backup is from " + time + ". ")
                             .orElse("")
                     + "Later changes are undone. Access that was revoked since stays revoked,"
-                    + " if the cluster had a schedule of backups and can reach its location.");
+                    + " if this is the cluster's earlier home, or if it had a schedule of backups.");
             keys.note().ifPresent(out::println);
             if (backup.time().isPresent()) {
                 out.println("If the S3 key of the backups has changed since, set it before you recover volumes:"

@@ -158,6 +158,7 @@ public final class ControlPlane {
             process.closers().add("components", running);
             process.closers().onClose("leadership", base.leadership()::close);
             process.closers().add("network", shared.network());
+            process.closers().add("revocations", shared.revocations());
         }
         restoration = restored.map(pending -> new Restoration(base, shared, pending, AgentRoutes.when(agents)));
         local = writes.inFrontOf(shared.enforcement().inFrontOf(new UnknownFields(Components.PATHS, running.router())));

@@ -108,10 +108,11 @@ record SharedComponents(
         logins.signWith(auth::identityToken);
         return new SharedComponents(
                 epochs,
-                new Revocations(
+                revocations(
+                        base,
+                        epochs,
                         new MasterRights(
-                                auth.users(), teams, admission, base.process().clock()),
-                        epochs),
+                                auth.users(), teams, admission, base.process().clock())),
                 admission,
                 secrets,
                 logins,
@@ -149,6 +150,12 @@ record SharedComponents(
     /** An API for components that call it for a user, with the checks of the front door. */
     HttpTransport onBehalf(HttpHandler api, String prefix) {
         return new LoopbackTransport(auth.onBehalf(enforcement.inFrontOf(api), prefix));
+    }
+
+    private static Revocations revocations(Foundation base, Epochs epochs, MasterRights rights) {
+        boolean single = !base.config().membership().isReplicated();
+        return new Revocations(
+                rights, epochs, Optional.of(base.home().resolve("revoked")).filter(_ -> single));
     }
 
     private static Folders folders(Foundation base, FolderWiring wiring, Auth auth) {
