@@ -200,6 +200,7 @@ record EarlierHome(
                         password -> password,
                         team -> false,
                         path -> true,
+                        () -> "a key",
                         OwnAccounts.NONE));
     }
 

@@ -37,6 +37,11 @@ public final class Packages {
         return call("render", 1, installation.toJson()).get("marathonJson");
     }
 
+    /** As {@link #render}, and creates the secrets that {@link #install} would, for a caller that deploys it itself. */
+    public Json prepare(Installation installation) {
+        return call("render?provide=true", "render", 1, installation.toJson()).get("marathonJson");
+    }
+
     /** Installs a package. The response contains the app id and the notes for the user. */
     public Json install(Installation installation) {
         return call("install", 2, installation.toJson());

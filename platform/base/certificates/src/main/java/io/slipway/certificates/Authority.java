@@ -65,6 +65,19 @@ record Authority(X509Certificate certificate, PrivateKey key) {
                 authority(name, pair.getPrivate(), null, name, pair, null, validity, clock.now()), pair.getPrivate());
     }
 
+    /** Creates a certificate that signs only itself, for servers and clients that share its key. */
+    static Authority shared(String name, Duration validity, Clock clock) {
+        KeyPair pair = Keys.generate();
+        X500Name subject = new X500Name("CN=" + name);
+        var builder = builder(
+                subject, subject, pair.getPublic(), clock.now(), clock.now().plus(validity));
+        try {
+            return new Authority(sign(builder, pair.getPrivate()), pair.getPrivate());
+        } catch (GeneralSecurityException e) {
+            throw new CertificateException("cannot create the certificate of " + name + ": " + e.getMessage(), e);
+        }
+    }
+
     /**
      * Creates an authority that is signed by this one.
      *

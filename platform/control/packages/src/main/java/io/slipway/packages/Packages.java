@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -126,6 +127,7 @@ public final class Packages implements AutoCloseable {
                                 access.secrets,
                                 access.hasSecret,
                                 access.bcrypt,
+                                access.nodeKey,
                                 access.accounts,
                                 context.ids(),
                                 worker),
@@ -155,6 +157,7 @@ public final class Packages implements AutoCloseable {
             UnaryOperator<String> bcrypt,
             Predicate<String> isTeam,
             Predicate<String> hasSecret,
+            Supplier<String> nodeKey,
             OwnAccounts accounts) {}
 
     private static void onLeadershipChange(CleanRemoval clean, boolean leads) {
@@ -191,7 +194,7 @@ public final class Packages implements AutoCloseable {
      *
      * @param leader sends requests to the leading master
      */
-    public void copyBundlesFrom(HttpTransport leader) {
+    public void connect(HttpTransport leader) {
         cluster.complete(leader);
         copying.start(leader);
     }

@@ -13,6 +13,7 @@ import io.slipway.autoscale.AutoscaleApi;
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.backups.BackupsApi;
 import io.slipway.backups.ScheduledBackups;
+import io.slipway.certificates.SharedKey;
 import io.slipway.cli.diagnose.ClusterArchive;
 import io.slipway.dns.http.MesosDnsApi;
 import io.slipway.dns.http.NodesApi;
@@ -306,10 +307,11 @@ public final class Components {
                         new Passwords()::hash,
                         name -> shared.teams().view().teams().get(name) != null,
                         path -> shared.secrets().find(path).isPresent(),
+                        () -> SharedKey.create(base.process().clock()),
                         new OwnAccounts(
                                 shared.auth()::isAdmin, id -> shared.auth().newAccount(PathId.absolute(id)))));
         // Not before the log is read: it deletes the files of bundles that it does not know.
-        context.opened().thenRun(() -> packages.copyBundlesFrom(context.leader()));
+        context.opened().thenRun(() -> packages.connect(context.leader()));
         return Started.serving(packages.handler()).withHealth(packages::health).withClose(packages::close);
     }
 

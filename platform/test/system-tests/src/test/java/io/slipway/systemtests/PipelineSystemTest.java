@@ -105,7 +105,7 @@ class PipelineSystemTest {
                         "/cassandra cql: login",
                         "/cassandra health: open",
                         "/cassandra metrics: open",
-                        "/cassandra storage: open",
+                        "/cassandra storage: login",
                         "/kafka broker: login",
                         "/kafka controller: login",
                         "/kafka health: open",

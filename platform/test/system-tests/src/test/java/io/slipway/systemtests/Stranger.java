@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Await;
+import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -57,9 +58,26 @@ final class Stranger {
         if (name.equals("cql")) {
             return ByteBuffer.wrap(exchange(port, bytes(CQL_STARTUP), 5)).get(4) == CQL_AUTHENTICATE ? "login" : "open";
         }
+        if (name.equals("storage")) {
+            return needsCertificate(port) ? "login" : "open";
+        }
         byte[] request = "GET /status HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
         String status = new String(exchange(port, request, "HTTP/1.1 200".length()), StandardCharsets.US_ASCII);
         return status.endsWith(" 401") ? "login" : "open";
+    }
+
+    /** Whether it speaks TLS, asks for a certificate, and ends the connection without one. */
+    private static boolean needsCertificate(int port) {
+        String said = Commands.attempt(
+                        List.of(
+                                "sh",
+                                "-c",
+                                "timeout 30 openssl s_client -ign_eof -connect 127.0.0.1:" + port + " 2>&1"),
+                        "",
+                        Map.of())
+                .out();
+        return said.contains("CN = Slipway service")
+                && said.matches("(?s).*alert (bad certificate|certificate required).*");
     }
 
     private static byte[] bytes(String hex) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -59,7 +60,11 @@ public final class CassandraPrepare {
             Files.writeString(
                     conf.resolve("cassandra.yaml"),
                     CassandraYaml.render(node, address, start, data.toString(), autoRepair)
-                            + ClientPassword.setting(environment));
+                            + ClientPassword.setting(environment)
+                            + Optional.ofNullable(environment.get("CASSANDRA_NODE_KEY"))
+                                    .map(file -> CassandraYaml.nodeTls(
+                                            root.resolve(file).toString()))
+                                    .orElse(""));
             Files.writeString(conf.resolve("cassandra-rackdc.properties"), CassandraYaml.rackProperties(node, rack));
             Files.writeString(
                     conf.resolve("jvm.options"),

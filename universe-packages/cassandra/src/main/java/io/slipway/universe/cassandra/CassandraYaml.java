@@ -71,6 +71,20 @@ final class CassandraYaml {
         return autoRepair ? all + AUTO_REPAIR : all;
     }
 
+    /** Lets only those who have the key in this PEM file use the storage port, which reaches all data. */
+    static String nodeTls(String file) {
+        return """
+            server_encryption_options:
+              internode_encryption: all
+              optional: false
+              require_client_auth: true
+              ssl_context_factory:
+                class_name: org.apache.cassandra.security.PEMBasedSslContextFactory
+              keystore: %1$s
+              truststore: %1$s
+            """.formatted(quoted(file));
+    }
+
     /** The rack and the data centre, for the snitch. */
     static String rackProperties(NodeSettings node, String rack) {
         return "dc=" + node.datacenter() + "\nrack=" + rack + "\n";

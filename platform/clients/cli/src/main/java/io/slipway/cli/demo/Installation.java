@@ -11,7 +11,6 @@ import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.InstalledApps;
 import io.slipway.deploy.watch.Obstacles;
 import io.slipway.deploy.watch.Poller;
-import io.slipway.runtime.id.Ids;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,8 +20,6 @@ import java.util.Optional;
 
 /** Installs the packages of a demo in parallel, if they are missing, and waits until all are ready. */
 final class Installation {
-    private static final int PASSWORD_BYTES = 20;
-
     private final Context context;
     private final SlipwayClient client;
     private final DemoLabel label;
@@ -69,7 +66,7 @@ final class Installation {
         requireJava(name, List.of(definition));
         creations.add(first);
         // Rendered again, it has the passwords of the packages that were created before it.
-        creations.add(() -> create(name, id, label.on(client.packages().render(order))));
+        creations.add(() -> create(name, id, label.on(client.packages().prepare(order))));
         return this;
     }
 
@@ -80,11 +77,6 @@ final class Installation {
     }
 
     private void create(String name, String id, Json labelled) {
-        String password = id.substring(1) + "/password";
-        if (labelled.toString().contains(Json.of(password).toString())
-                && client.secrets().describe(password).isEmpty()) {
-            client.secrets().create(password, Ids.secure().hex(PASSWORD_BYTES));
-        }
         new ConflictRetry(context, limit).run(id, () -> {
             if (labelled.get("apps").isArray() || labelled.get("groups").isArray()) {
                 client.groups().create(labelled);

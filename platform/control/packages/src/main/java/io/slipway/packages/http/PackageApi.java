@@ -164,6 +164,7 @@ final class PackageApi {
         return whole.retain(DESCRIBED_V2);
     }
 
+    /** With {@code provide}, it also creates the secrets that an installation would. */
     CompletableFuture<JsonNode> render(HttpRequest http, ObjectNode body, String type) {
         InstallRequest request = InstallRequest.from(body);
         return requested(request)
@@ -172,6 +173,11 @@ final class PackageApi {
                                         requested.order(request, Caller.of(http)), Caller.of(http, warning -> {}))
                                 .thenApplyAsync(requested::render, worker),
                         worker)
+                .thenCompose(rendered -> http.query().flag("provide", false)
+                        ? connections
+                                .prepareLogin(Caller.of(http), rendered, false, false)
+                                .thenApply(_ -> rendered)
+                        : CompletableFuture.completedFuture(rendered))
                 .thenApply(rendered -> JSON.objectNode().set("marathonJson", rendered));
     }
 

@@ -9,19 +9,21 @@ import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.packages.render.Rendering;
 import io.slipway.runtime.id.Ids;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Creates the secret {@code ID/password} of a package that requires a login, and {@code ID/backup-key} of one that
- * uses it, with the permissions of the user. A secret that exists keeps its value. Thread-safe.
+ * Creates the secret {@code ID/password} of a package that requires a login, and the keys and the token of one that
+ * uses them, with the permissions of the user. A secret that exists keeps its value. Thread-safe.
  */
 public final class Logins {
     private static final String STORE = "/secrets/v1/secret/default/";
-    private static final String BACKUP_KEY = "/backup-key";
     private static final String USERS = "-users";
     private static final String FOLDERS = "([a-z0-9][a-z0-9.-]*/)+";
     private static final int PASSWORD_BYTES = 20;
@@ -29,6 +31,7 @@ public final class Logins {
     private final Upstream secrets;
     private final Predicate<String> exists;
     private final UnaryOperator<String> bcrypt;
+    private final Supplier<String> nodeKey;
     private final OwnAccounts accounts;
     private final Ids ids;
     private final Executor worker;
@@ -38,9 +41,11 @@ public final class Logins {
             HttpTransport secrets,
             Predicate<String> exists,
             UnaryOperator<String> bcrypt,
+            Supplier<String> nodeKey,
             OwnAccounts accounts,
             Ids ids,
             Executor worker) {
+        this.nodeKey = nodeKey;
         this.accounts = accounts;
         this.secrets = new Upstream(secrets, "Secrets");
         this.exists = exists;
@@ -74,40 +79,41 @@ public final class Logins {
     List<String> missing(Caller caller, JsonNode rendered) {
         String id = Rendering.id(rendered);
         boolean provides = rendered.findValue(ServiceLabels.PASSWORD) != null;
-        List<String> provided = provides
-                ? List.of(id + "/password", id + "/password-hash", id + "/password" + USERS, id + BACKUP_KEY)
-                : List.of(id + BACKUP_KEY);
+        List<String> provided = Stream.concat(
+                        generated(caller, id).keySet().stream(),
+                        Stream.of("", "-hash", USERS)
+                                .filter(_ -> provides)
+                                .map(end -> id.substring(1) + "/password" + end))
+                .toList();
         return rendered.findParents("secrets").stream()
                 .flatMap(app -> app.findValuesAsText("secret").stream().map(name -> source(app, name)))
                 .map(path -> path.replaceFirst("^/", ""))
-                .filter(path -> !path.isEmpty() && !provided.contains("/" + path) && !exists.test(path))
-                .filter(path -> !(path.equals(OwnAccounts.secret(id))
-                        && accounts.isAdmin().test(caller.authorization())))
+                .filter(path -> !path.isEmpty() && !provided.contains(path) && !exists.test(path))
                 .toList();
+    }
+
+    /** The secrets that are created once if a package uses them, by their paths. */
+    private Map<String, Supplier<CompletableFuture<String>>> generated(Caller caller, String id) {
+        Map<String, Supplier<CompletableFuture<String>>> all = new TreeMap<>();
+        all.put(id.substring(1) + "/backup-key", () -> CompletableFuture.completedFuture(ids.hex(PASSWORD_BYTES)));
+        all.put(id.substring(1) + "/node-key", () -> CompletableFuture.supplyAsync(nodeKey, worker));
+        if (accounts().isAdmin().test(caller.authorization())) {
+            all.put(OwnAccounts.secret(id), () -> accounts().newToken().apply(id));
+        }
+        return all;
     }
 
     /** Provides what a rendered app or group needs. Fails with a {@link CosmosException}. */
     public CompletableFuture<Void> provide(Caller caller, JsonNode rendered) {
-        String id = Rendering.id(rendered);
-        String token = OwnAccounts.secret(id);
-        return rendered.findValuesAsText("source").contains(token)
-                        && token.matches(FOLDERS + "own-account")
-                        && !exists.test(token)
-                        && accounts.isAdmin().test(caller.authorization())
-                ? accounts.newToken()
-                        .apply(id)
-                        .thenCompose(text -> create(caller, token, text))
-                        .thenCompose(_ -> provideKey(caller, rendered))
-                : provideKey(caller, rendered);
-    }
-
-    private CompletableFuture<Void> provideKey(Caller caller, JsonNode rendered) {
-        String key = Rendering.id(rendered).substring(1) + BACKUP_KEY;
-        return rendered.findValuesAsText("source").contains(key)
-                        && key.matches(FOLDERS + "backup-key")
-                        && !exists.test(key)
-                ? create(caller, key, ids.hex(PASSWORD_BYTES)).thenCompose(done -> providePassword(caller, rendered))
-                : providePassword(caller, rendered);
+        List<String> used = rendered.findValuesAsText("source");
+        return CompletableFuture.allOf(generated(caller, Rendering.id(rendered)).entrySet().stream()
+                        .filter(secret -> used.contains(secret.getKey())
+                                && secret.getKey().matches(FOLDERS + "[a-z-]+")
+                                && !exists.test(secret.getKey()))
+                        .map(secret ->
+                                secret.getValue().get().thenCompose(value -> create(caller, secret.getKey(), value)))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenCompose(_ -> providePassword(caller, rendered));
     }
 
     private CompletableFuture<Void> providePassword(Caller caller, JsonNode rendered) {

@@ -156,7 +156,7 @@ class ConnectedPackagesTest {
         install(name, "shop/open", "'security':{'login':false}");
         assertThat(update("bank/old", "", false)).startsWith("200");
         assertThat(update("shop/open", "", true)).startsWith("200");
-        assertThat(cosmos.secrets).isEmpty();
+        assertThat(cosmos.secrets).doesNotContainKey("shop/open/password");
 
         assertThat(install(name, "new", "")).startsWith("200");
         assertThat(update("new", "", true)).startsWith("200");

@@ -83,12 +83,13 @@ final class TestCosmos implements AutoCloseable {
                         new LoopbackTransport(request -> CompletableFuture.completedStage(report(request))),
                         password -> "hashed",
                         Set.of("bank", "shop")::contains,
-                        path -> path.matches(".*/(backup-key|own-account)")
+                        path -> path.matches(".*/(backup-key|node-key|own-account)")
                                 ? secrets.containsKey(path)
                                 : !path.contains("missing"),
+                        () -> "a key",
                         new OwnAccounts(_ -> admin, id -> CompletableFuture.completedFuture("the token of " + id))));
         log.start();
-        packages.copyBundlesFrom(new LoopbackTransport(request -> CompletableFuture.completedStage(about(request))));
+        packages.connect(new LoopbackTransport(request -> CompletableFuture.completedStage(about(request))));
     }
 
     /** The features of the cluster, as JSON. */
