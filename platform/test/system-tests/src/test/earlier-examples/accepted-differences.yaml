@@ -38,3 +38,11 @@
     - '^[-+] out: User \S+ was created( as \w+ of [/\w ]+)?\.$'
     - '^[-+] out: ann (is operator of (/|all teams)\.|person developer:/team, viewer( \(all teams\))?)$'
   changelog: The commands say when a role is for all teams
+- cli: [old, new]
+  examples: '^slipway health --production'
+  facts: ['^\+ out: (open open-ports|every machine that reaches an agent|next: slipway network on$)']
+  changelog: The ports of tasks are closed to machines outside the cluster
+- cli: [old, new]
+  examples: '^slipway master finalize'
+  facts: ['^- out/(level|latest) = 4$', '^\+ out/(level|latest) = 5$']
+  changelog: The log has format level 5

@@ -166,7 +166,7 @@ public final class ReleaseChange {
                     .backup();
             Files.setPosixFilePermissions(
                     Files.createDirectories(folder), PosixFilePermissions.fromString("rwx------"));
-            WholeFile.write(file, out -> out.write(backup));
+            WholeFile.writePrivate(file, out -> out.write(backup));
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         } catch (HostException | ClientException | IOException e) {
             throw new RolloutException("cannot write the backup " + file + ": " + e.getMessage()

@@ -303,11 +303,12 @@ public final class Auth implements AutoCloseable {
         return config.on() && callers.isAdmin(field);
     }
 
-    /** Gives a package an account that is a developer of its path, and returns its token. Earlier ones end. */
-    public CompletableFuture<String> newAccount(PathId path) {
+    /** Gives a package an account, as developer of its path or as viewer of all. Returns its only token. */
+    public CompletableFuture<String> newAccount(PathId path, String role) {
+        Grant grant = role.equals(Role.VIEWER.word()) ? Grant.of(Role.VIEWER) : new Grant(Role.DEVELOPER, path);
         String uid = "package@" + String.join(".", path.segments().reversed());
         return directory
-                .putPackageAccount(uid, new Grant(Role.DEVELOPER, path))
+                .putPackageAccount(uid, path, grant)
                 .thenCompose(_ -> directory.issue(uid, "own-account", PACKAGE_TOKEN))
                 .thenApply(issued -> sessions.text(issued.token(), issued.key()));
     }

@@ -179,7 +179,11 @@ public final class LocalCluster implements Node {
 
     /** Under root, tasks run as other users and must reach their files. Their own folders are closed then. */
     private static void closeToOtherUsers(Home home) {
-        for (String name : Sandboxes.canSwitchUsers() ? List.of("logs") : List.of("logs", "agents", "cache")) {
+        List<String> closed = new ArrayList<>(List.of("logs", "bundles", "history", "diagnostics"));
+        if (!Sandboxes.canSwitchUsers()) {
+            closed.addAll(List.of("agents", "cache"));
+        }
+        for (String name : closed) {
             try {
                 Files.setPosixFilePermissions(
                         Files.createDirectories(home.resolve(name)), PosixFilePermissions.fromString("rwx------"));

@@ -52,8 +52,13 @@ final class LocalLogin {
         return token;
     }
 
+    /** The join token is for the requests of the master to itself. No agent can join with it. */
     AuthConfig config() {
-        return AuthConfig.of(settings.logins() != Logins.NONE, Distribution.VERSION, settings.host(), Optional.empty())
+        return AuthConfig.of(
+                        settings.logins() != Logins.NONE,
+                        Distribution.VERSION,
+                        settings.host(),
+                        Optional.of(new BearerToken(process.ids().hex(TOKEN_BYTES))))
                 .withOwner(token.map(BearerToken::new));
     }
 

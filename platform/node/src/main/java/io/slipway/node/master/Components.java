@@ -289,6 +289,7 @@ public final class Components {
     private static Started packages(Wiring.Context context) {
         Foundation base = context.base();
         SharedComponents shared = context.shared();
+        Predicate<String> isTeam = name -> shared.teams().view().teams().get(name) != null;
         Packages packages = Packages.start(
                 PackagesConfig.of(
                         base.process().distribution().universe(),
@@ -305,11 +306,13 @@ public final class Components {
                         shared.onBehalf(shared.secrets().api(new SecretUsers(shared.scheduler(), shared.jobs())), ""),
                         shared.onBehalf(shared.plans().handler(), ""),
                         new Passwords()::hash,
-                        name -> shared.teams().view().teams().get(name) != null,
+                        isTeam,
                         path -> shared.secrets().find(path).isPresent(),
                         () -> SharedKey.create(base.process().clock()),
                         new OwnAccounts(
-                                shared.auth()::isAdmin, id -> shared.auth().newAccount(PathId.absolute(id)))));
+                                shared.auth()::isAdmin,
+                                isTeam,
+                                (id, role) -> shared.auth().newAccount(PathId.absolute(id), role))));
         // Not before the log is read: it deletes the files of bundles that it does not know.
         context.opened().thenRun(() -> packages.connect(context.leader()));
         return Started.serving(packages.handler()).withHealth(packages::health).withClose(packages::close);

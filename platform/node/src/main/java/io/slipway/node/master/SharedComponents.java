@@ -108,11 +108,7 @@ record SharedComponents(
         logins.signWith(auth::identityToken);
         return new SharedComponents(
                 epochs,
-                revocations(
-                        base,
-                        epochs,
-                        new MasterRights(
-                                auth.users(), teams, admission, base.process().clock())),
+                revocations(base, epochs, auth, teams, admission),
                 admission,
                 secrets,
                 logins,
@@ -152,7 +148,10 @@ record SharedComponents(
         return new LoopbackTransport(auth.onBehalf(enforcement.inFrontOf(api), prefix));
     }
 
-    private static Revocations revocations(Foundation base, Epochs epochs, MasterRights rights) {
+    private static Revocations revocations(
+            Foundation base, Epochs epochs, Auth auth, Teams teams, Admission admission) {
+        MasterRights rights =
+                new MasterRights(auth.users(), teams, admission, base.process().clock());
         boolean single = !base.config().membership().isReplicated();
         return new Revocations(
                 rights, epochs, Optional.of(base.home().resolve("revoked")).filter(_ -> single));

@@ -191,7 +191,8 @@ class PackageChangesTest {
 
     @Test
     void strictRefusesAPackageWithAWarning() {
-        assertThat(run(2, "package install kafka --app-id @ --strict")).contains("nothing was changed", "login");
+        assertThat(run(2, "package install timeseries --app-id @ --strict"))
+                .contains("nothing was changed", "waits for");
         assertThat(client.apps().find(id)).isEmpty();
         run(0, "package install pair --app-id @ --strict --wait");
         run(0, "package update pair --app-id @ --strict --set web.word=b --wait");

@@ -16,7 +16,8 @@ final class Catalogue {
     private static final Pattern LABEL = Pattern.compile("(Versions|Tags|Website|Maintainer)  .*");
     private static final Pattern ADDITION = Pattern.compile("\\+ out.*|- out\\S*/length = \\d+");
     private static final Pattern CLOSED_LIST = Pattern.compile(". \\S*/(required|default)(/length)? = .*");
-    private static final Set<String> PROSE = Set.of("description", "title", "preInstallNotes", "postInstallNotes");
+    private static final Set<String> PROSE =
+            Set.of("description", "title", "preInstallNotes", "postInstallNotes", "installedNotes");
     private static final Set<String> OF_A_RELEASE = Set.of("version", "releaseVersion", "resource", "marathon");
 
     private Catalogue() {}

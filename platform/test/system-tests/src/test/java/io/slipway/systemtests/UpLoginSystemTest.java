@@ -50,6 +50,13 @@ class UpLoginSystemTest {
                     entered.headers().firstValue("Set-Cookie").orElseThrow().replaceFirst(";.*", "");
             assertThat(other.get(WHOAMI, "Cookie", cookie).body()).contains("\"uid\":\"admin\"");
 
+            assertThat(owner.get("/slipway/v1/discovery/masters/1/metrics").body())
+                    .contains("slipway_build_info");
+            Path backup = folder.resolve("by-hand.backup");
+            assertThat(owner.cli("backup", backup.toString()).exitCode()).isZero();
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)))
+                    .isEqualTo("rw-------");
+
             String token = taskToken(owner);
             assertThat(other.get("/v2/apps", "Authorization", "token=" + token).statusCode())
                     .isEqualTo(200);
@@ -108,6 +115,11 @@ class UpLoginSystemTest {
                     slipway auth whoami
                     slipway auth logout
                     slipway auth whoami""")).containsSubsequence("ann at http", "admin at http");
+
+            shell.run("echo a password of ann | slipway auth login --user ann --password-stdin");
+            owner.terminate();
+            owner.start();
+            assertThat(shell.run("slipway auth logout; slipway auth whoami")).contains("admin at http");
         }
     }
 

@@ -50,6 +50,15 @@ public final class WholeFile {
      * @throws IOException with a message for users, if the file cannot be written; an existing one is unchanged
      */
     public static long write(Path file, Content content) throws IOException {
+        return write(file, null, content);
+    }
+
+    /** The same for secrets: only its owner can read the file afterwards. */
+    public static long writePrivate(Path file, Content content) throws IOException {
+        return write(file, PRIVATE, content);
+    }
+
+    private static long write(Path file, @Nullable String wanted, Content content) throws IOException {
         if (Files.isDirectory(file)) {
             throw new IOException("it is a folder; expected the name of a file");
         }
@@ -66,8 +75,9 @@ public final class WholeFile {
             throw new IOException("there is no folder " + folder + "; create it first");
         }
         try {
-            String mode =
-                    Files.exists(target) ? PosixFilePermissions.toString(Files.getPosixFilePermissions(target)) : null;
+            String mode = wanted == null && Files.exists(target)
+                    ? PosixFilePermissions.toString(Files.getPosixFilePermissions(target))
+                    : wanted;
             return replace(target, mode, content);
         } catch (AccessDeniedException e) {
             throw new IOException("there is no permission to write in " + folder, e);

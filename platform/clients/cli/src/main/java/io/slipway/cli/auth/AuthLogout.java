@@ -24,9 +24,15 @@ final class AuthLogout extends ApiCommand {
         Optional<SavedClusters.Cluster> known =
                 clusters.at(url()).filter(one -> one.token().isPresent());
         if (known.isPresent()) {
-            revoke();
+            if (context().ownerToken(url()).isEmpty()) { // its owner has no other way into 'slipway up'
+                revoke();
+            }
             clusters.removeToken(known.get().name());
         }
+        context()
+                .ownerToken(url())
+                .ifPresent(
+                        _ -> terminal().note("You have started this cluster, so commands keep using its own token."));
         if (json()) {
             terminal().json(Json.object().with("url", url()).with("was_logged_in", known.isPresent()));
         } else {

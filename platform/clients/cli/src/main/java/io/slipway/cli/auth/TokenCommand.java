@@ -34,7 +34,8 @@ final class TokenCommand extends ApiCommand {
         String token = context()
                 .token(url())
                 .orElseThrow(() -> new CommandException("you have no token for " + url()
-                        + ". Log in with 'slipway auth login', or start a cluster there with 'slipway up'."));
+                        + ". Log in with 'slipway auth login', or start a cluster there with 'slipway up'."
+                        + " A cluster without logins needs none."));
         if (json()) {
             terminal().json(Json.object().with("token", token));
         } else {

@@ -75,7 +75,7 @@ public final class BackupCommand extends ApiCommand {
         }
         byte[] bytes = client().masters().backup();
         try {
-            WholeFile.write(file, out -> out.write(bytes));
+            WholeFile.writePrivate(file, out -> out.write(bytes));
         } catch (IOException e) {
             throw new CommandException("cannot write the backup to " + file + ": " + e.getMessage());
         }

@@ -62,7 +62,7 @@ final class BackupFetchCommand extends BackupVerb {
         byte[] bytes = source.read(chosen, this::client);
         BackupFile.check(bytes, chosen);
         try {
-            WholeFile.write(file, out -> out.write(bytes));
+            WholeFile.writePrivate(file, out -> out.write(bytes));
         } catch (IOException e) {
             throw new BackupException("cannot write the backup to " + file, e);
         }

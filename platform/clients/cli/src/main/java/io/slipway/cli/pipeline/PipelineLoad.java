@@ -54,7 +54,7 @@ public final class PipelineLoad extends FileCommand {
             terminal().line("");
             terminal()
                     .line("Stored " + Format.count(file.at("result", "points").number(0), "point") + ". The page is at "
-                            + query.url() + "/");
+                            + (terminal().live() ? context().link(query.url() + "/") : query.url() + "/"));
         }
     }
 }

@@ -129,10 +129,10 @@ public final class Directory {
     }
 
     /** Creates an account without a password and with only this role. It replaces one of that name, and its tokens. */
-    public CompletableFuture<User> putPackageAccount(String uid, Grant grant) {
+    public CompletableFuture<User> putPackageAccount(String uid, PathId id, Grant grant) {
         String stamp = ids.hex(16);
-        return shell.submit((state, now) ->
-                state.replace(new User(uid, "The package " + grant.path(), "", "", stamp, now, List.of(grant))));
+        return shell.submit(
+                (state, now) -> state.replace(new User(uid, "The package " + id, "", "", stamp, now, List.of(grant))));
     }
 
     /** Ends the roles that the settings of single sign-on give to groups at and below a path. */

@@ -97,9 +97,9 @@ public final class Logins {
         Map<String, Supplier<CompletableFuture<String>>> all = new TreeMap<>();
         all.put(id.substring(1) + "/backup-key", () -> CompletableFuture.completedFuture(ids.hex(PASSWORD_BYTES)));
         all.put(id.substring(1) + "/node-key", () -> CompletableFuture.supplyAsync(nodeKey, worker));
-        if (accounts().isAdmin().test(caller.authorization())) {
-            all.put(OwnAccounts.secret(id), () -> accounts().newToken().apply(id));
-        }
+        accounts.roles(caller, id)
+                .forEach(role -> all.put(
+                        OwnAccounts.secret(id, role), () -> accounts.newToken().apply(id, role)));
         return all;
     }
 

@@ -246,6 +246,22 @@ class ConnectedPackagesTest {
     }
 
     @Test
+    void onlyANewMonitoringOutsideTeamsViewsAllTeams() {
+        install("monitoring", "old", "");
+        cosmos.admin = true;
+        update("old", "", false);
+        install("monitoring", "bank/monitoring", "");
+        install("monitoring", "monitoring", "");
+
+        assertThat(cosmos.secrets).containsOnlyKeys("monitoring/own-viewer");
+        assertThat(marathon.apps
+                        .get("/monitoring/prometheus")
+                        .at("/secrets/account/source")
+                        .asText())
+                .isEqualTo("monitoring/own-viewer");
+    }
+
+    @Test
     void kafkaOnlyClosesWhenItsPackagesHaveThePassword() {
         install("kafka", "kafka", "");
         install("timeseries", "ts", "");

@@ -83,11 +83,14 @@ final class TestCosmos implements AutoCloseable {
                         new LoopbackTransport(request -> CompletableFuture.completedStage(report(request))),
                         password -> "hashed",
                         Set.of("bank", "shop")::contains,
-                        path -> path.matches(".*/(backup-key|node-key|own-account)")
+                        path -> path.matches(".*/(backup-key|node-key|own-account|own-viewer)")
                                 ? secrets.containsKey(path)
                                 : !path.contains("missing"),
                         () -> "a key",
-                        new OwnAccounts(_ -> admin, id -> CompletableFuture.completedFuture("the token of " + id))));
+                        new OwnAccounts(
+                                _ -> admin,
+                                Set.of("bank", "shop")::contains,
+                                (id, _) -> CompletableFuture.completedFuture("the token of " + id))));
         log.start();
         packages.connect(new LoopbackTransport(request -> CompletableFuture.completedStage(about(request))));
     }

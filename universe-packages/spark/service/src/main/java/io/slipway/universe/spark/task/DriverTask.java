@@ -182,6 +182,7 @@ public final class DriverTask {
         if (!libraries.isEmpty()) {
             environment.merge("LD_LIBRARY_PATH", libraries, (given, extra) -> extra + ":" + given);
         }
+        environment.put("SPARK_LOCAL_IP", driver.host()); // else its UI listens on all addresses
         environment.put("SLIPWAY_URL", service.frontDoor());
         environment.put(PROPERTIES, Json.object().setAll(json(properties)).toString());
         return environment;
