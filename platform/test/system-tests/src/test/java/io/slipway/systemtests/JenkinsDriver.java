@@ -26,12 +26,10 @@ final class JenkinsDriver {
     private final String path;
     private final String[] authorization;
 
-    /** @param service the controller's name */
-    JenkinsDriver(Slipway slipway, String service) {
-        this(slipway, service, List.of());
-    }
-
-    /** @param login header fields for a cluster with logins */
+    /**
+     * @param service the controller's name
+     * @param login header fields for the cluster
+     */
     JenkinsDriver(Slipway slipway, String service, List<String> login) {
         this.slipway = slipway.with(login);
         this.path = "/service/" + service;

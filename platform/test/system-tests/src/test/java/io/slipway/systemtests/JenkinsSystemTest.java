@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.testing.Commands;
 import io.slipway.testing.DockerEngine;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
@@ -69,7 +70,7 @@ class JenkinsSystemTest {
         demonstrated = WAR == null ? demo("--json", "--controller", "hudson") : demo("--json", "--war", WAR);
         assertThat(demonstrated.exitCode()).as(demonstrated.err()).isZero();
         slipway.logInAsOwner(Map.of("SLIPWAY_CONFIG", folder.resolve("config").toString()));
-        jenkins = new JenkinsDriver(slipway, "jenkins");
+        jenkins = new JenkinsDriver(slipway, "jenkins", slipway.cookie());
         installPool();
     }
 
@@ -363,6 +364,8 @@ class JenkinsSystemTest {
             saved = files.findFirst().orElseThrow().toString();
         }
 
+        Commands.run("chmod", "o+x", folder.toString());
+        Commands.run("chmod", "-R", "o+rX", backups.toString()); // the controller runs as a user of its own
         ObjectNode options = Slipway.JSON.createObjectNode();
         options.putObject("service").put("name", "ci/second");
         options.putObject("backup").put("restore", saved);
@@ -373,7 +376,7 @@ class JenkinsSystemTest {
         }
         String controller = WAR == null ? "hudson" : "jenkins";
         install(controller, options.toString());
-        JenkinsDriver second = new JenkinsDriver(slipway, "ci/second");
+        JenkinsDriver second = new JenkinsDriver(slipway, "ci/second", slipway.cookie());
         assertThat(second.jobs()).isEqualTo(jenkins.jobs());
         assertThat(second.console("build0", 1)).isEqualTo(jenkins.console("build0", 1));
 

@@ -160,6 +160,11 @@ final class Slipway implements AutoCloseable {
         return client;
     }
 
+    /** The header fields of a browser with this client's login, which leave {@code Authorization} to a service. */
+    List<String> cookie() {
+        return List.of("Cookie", "dcos-acs-auth-cookie=" + token, "X-Requested-With", "test");
+    }
+
     /** Starts the process (again), and waits until it has printed its summary and its agents are back. */
     void start() {
         int printed = Files.exists(outputFile()) ? output().length() : 0;

@@ -142,7 +142,7 @@ abstract class UiJourneys extends UiPart {
         ui.click("Review");
         ui.sees("2 changed options");
         ui.sees("8.8 GiB");
-        ui.sees("It cannot start on this cluster");
+        ui.seesNo("It cannot start");
         ui.inspect("package-review");
         ui.click("Install");
         ui.click("Watch it start");
@@ -152,7 +152,8 @@ abstract class UiJourneys extends UiPart {
                 app("/kafka").path("labels").path("DCOS_PACKAGE_OPTIONS").asText();
         assertThat(Base64.getDecoder().decode(options))
                 .asString(StandardCharsets.UTF_8)
-                .isEqualTo("{\"node\":{\"mem\":9000},\"kafka\":{\"retention-hours\":24}}");
+                .isEqualTo(
+                        "{\"node\":{\"mem\":9000},\"kafka\":{\"retention-hours\":24},\"security\":{\"login\":true}}");
         ui.open("/ui/service/kafka/-/deployments");
         ui.sees("Deployment started /kafka by admin");
         ui.click("Catalogue");
