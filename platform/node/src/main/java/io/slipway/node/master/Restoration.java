@@ -81,7 +81,7 @@ final class Restoration {
     }
 
     private void checkLater() {
-        EventLoop.Timer unused = loop.schedule(CHECK_PERIOD, this::check);
+        EventLoop.Timer _ = loop.schedule(CHECK_PERIOD, this::check);
     }
 
     private void check() {
@@ -90,7 +90,7 @@ final class Restoration {
             finish(List.of("Master " + other.id()
                     + " took over before the agents were back: it replaces the tasks that the backup does not know."));
         } else if (leader instanceof LeaderLocation.Local) {
-            var unused = shared.master()
+            var _ = shared.master()
                     .view()
                     .thenComposeAsync(
                             view -> isComplete(view)
@@ -189,6 +189,6 @@ final class Restoration {
         shared.epochs().adopted();
         shared.scheduler().resume();
         shared.jobs().resume();
-        EventLoop.Timer unused = loop.schedule(SETTLING, () -> over = true);
+        EventLoop.Timer _ = loop.schedule(SETTLING, () -> over = true);
     }
 }

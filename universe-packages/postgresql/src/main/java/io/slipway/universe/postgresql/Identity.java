@@ -25,7 +25,11 @@ record Identity(String password, SSLContext tls) {
 
     private static final String COPY = "identity.json";
     private static final String NEW_KEY = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -config openssl.cnf";
-    private static final String EXTENSIONS = """
+    /** The present folder must be that of the generated files. */
+    static Identity obtain(NodeSettings node, Programs programs, ServiceSecrets secrets)
+            throws IOException, GeneralSecurityException {
+        String host = node.self().host();
+        Files.writeString(node.file("openssl.cnf"), """
             [req]
             distinguished_name = name
             [name]
@@ -37,15 +41,7 @@ record Identity(String password, SSLContext tls) {
             extendedKeyUsage = serverAuth,clientAuth
             authorityKeyIdentifier = keyid
             subjectAltName = %s,IP:%s,IP:127.0.0.1,DNS:%s.marathon.l4lb.thisdcos.directory,DNS:%s
-            """;
-
-    /** The present folder must be that of the generated files. */
-    static Identity obtain(NodeSettings node, Programs programs, ServiceSecrets secrets)
-            throws IOException, GeneralSecurityException {
-        String host = node.self().host();
-        Files.writeString(
-                node.file("openssl.cnf"),
-                EXTENSIONS.formatted(
+            """.formatted(
                         (host.matches("[0-9.]+") ? "IP:" : "DNS:") + host,
                         InetAddress.getByName(host).getHostAddress(),
                         node.service().replace("/", ""),

@@ -36,14 +36,6 @@ final class Distribution {
     /** The least: the password is random, and is checked for each request. */
     private static final int BCRYPT_COST = 4;
 
-    private static final String CONFIG = """
-            version: 0.1
-            log: {level: error, accesslog: {disabled: true}}
-            storage: {filesystem: {rootdirectory: %s}, delete: {enabled: true}}
-            auth: {htpasswd: {realm: gate, path: %s}}
-            http: {addr: "127.0.0.1:%d", relativeurls: true, secret: %s}
-            """;
-
     private final String program;
     private final Path folder;
     private final URI address;
@@ -66,9 +58,13 @@ final class Distribution {
         Path users = folder.resolve("distribution.users");
         WholeFile.replacePrivate(
                 users, USER + ":" + BCrypt.withDefaults().hashToString(BCRYPT_COST, password.toCharArray()) + "\n");
-        WholeFile.replacePrivate(
-                folder.resolve("distribution.yml"),
-                CONFIG.formatted(
+        WholeFile.replacePrivate(folder.resolve("distribution.yml"), """
+            version: 0.1
+            log: {level: error, accesslog: {disabled: true}}
+            storage: {filesystem: {rootdirectory: %s}, delete: {enabled: true}}
+            auth: {htpasswd: {realm: gate, path: %s}}
+            http: {addr: "127.0.0.1:%d", relativeurls: true, secret: %s}
+            """.formatted(
                         Json.of(store.root().toString()),
                         Json.of(users.toString()),
                         port,

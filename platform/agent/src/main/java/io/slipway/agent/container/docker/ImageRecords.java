@@ -103,7 +103,7 @@ final class ImageRecords {
 
     private void save() {
         try {
-            long unused = WholeFile.write(file, out -> out.write(Json.bytes(images)));
+            long _ = WholeFile.write(file, out -> out.write(Json.bytes(images)));
         } catch (IOException e) {
             LOG.warn("cannot write {}; retrying with the next change: {}", file, e.getMessage());
         }

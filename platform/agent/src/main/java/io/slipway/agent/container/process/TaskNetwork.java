@@ -17,13 +17,6 @@ import java.util.stream.Collectors;
  * each check and session. Blocks.
  */
 public record TaskNetwork(Path records) {
-    private static final String SCRIPT = """
-            exec nsenter --net=%s unshare --mount --propagation slave /bin/sh -ec '
-              mount -n --bind "$0/resolv.conf" /etc/resolv.conf
-              mount -n --bind "$0/hosts" /etc/hosts
-              exec "$@"' %s "$@"
-            """;
-
     /**
      * Where this machine reaches it.
      *
@@ -49,7 +42,12 @@ public record TaskNetwork(Path records) {
                                 .map(port -> "\n" + port.getKey() + " " + port.getValue())
                                 .collect(Collectors.joining()));
         Files.writeString(
-                script(), SCRIPT.formatted(ShellText.quote(namespace.toString()), ShellText.quote(records.toString())));
+                script(), """
+            exec nsenter --net=%s unshare --mount --propagation slave /bin/sh -ec '
+              mount -n --bind "$0/resolv.conf" /etc/resolv.conf
+              mount -n --bind "$0/hosts" /etc/hosts
+              exec "$@"' %s "$@"
+            """.formatted(ShellText.quote(namespace.toString()), ShellText.quote(records.toString())));
     }
 
     private void writeForAll(String file, String text) throws IOException {

@@ -7,20 +7,6 @@ import java.util.List;
 
 /** Slipway as its launcher starts it. Its only tuning is that a crashed task is restarted without a delay. */
 record Slipway(String launcher) implements Contender {
-    private static final String APP = """
-            {"id": "/%s", "instances": %d, "args": ["/bin/sleep", "%s"], "cpus": 0.01, "mem": 16, "backoffSeconds": 0,
-             "portDefinitions": [], "upgradeStrategy": {"minimumHealthCapacity": %s, "maximumOverCapacity": 0}}""";
-
-    private static final String MASTER = """
-            home = %s
-            port = %d
-            member-id = m%d
-            members = %s
-            join-token = only-for-this-benchmark
-            dns = false
-            vips = off
-            """;
-
     private static final List<String> MEMBERS = List.of("m0@127.0.0.1:7170", "m1@127.0.0.1:7171", "m2@127.0.0.1:7172");
 
     private static Endpoint at(int node) {
@@ -39,8 +25,16 @@ record Slipway(String launcher) implements Contender {
 
     @Override
     public List<String> server(Path folder, int node, int servers) throws IOException {
-        String settings = MASTER.formatted(
-                folder.resolve("home"), at(node).port(), node, String.join(",", MEMBERS.subList(0, servers)));
+        String settings = """
+            home = %s
+            port = %d
+            member-id = m%d
+            members = %s
+            join-token = only-for-this-benchmark
+            dns = false
+            vips = off
+            """.formatted(
+                        folder.resolve("home"), at(node).port(), node, String.join(",", MEMBERS.subList(0, servers)));
         Path file = Files.writeString(folder.resolve("master.conf"), settings);
         return List.of(launcher, "master", "--config", file.toString());
     }
@@ -59,7 +53,9 @@ record Slipway(String launcher) implements Contender {
     @Override
     public void deploy(int node, String id, int instances, String argument) throws IOException {
         double staying = instances <= PARALLEL ? 0 : (double) (instances - PARALLEL) / instances;
-        at(node).send("PUT", "/v2/apps/" + id + "?force=true", APP.formatted(id, instances, argument, staying));
+        at(node).send("PUT", "/v2/apps/" + id + "?force=true", """
+            {"id": "/%s", "instances": %d, "args": ["/bin/sleep", "%s"], "cpus": 0.01, "mem": 16, "backoffSeconds": 0,
+             "portDefinitions": [], "upgradeStrategy": {"minimumHealthCapacity": %s, "maximumOverCapacity": 0}}""".formatted(id, instances, argument, staying));
     }
 
     @Override
