@@ -80,7 +80,7 @@ class PackageLoginsSystemTest {
         assertThat(ann.run(1, switchTo + true)).contains(password);
         ann.run("slipway package update timeseries --set security.login=true --set query.instances=2 " + password);
         ann.run(switchTo + true);
-        ann.run("slipway package update timeseries --set retention.rules='*=99y' --wait");
+        ann.run("slipway package update timeseries --set retention.rules='*=99y' --wait --yes");
         assertThat(cql()).containsExactly(AUTHENTICATE, ERROR, ERROR);
         ann.run(
                 "printf 'time,watts\\n2026-01-01T00:00:00Z,4711\\n' >power.csv; slipway pipeline load power.csv --service bank/timeseries --yes");
