@@ -93,7 +93,9 @@ class PackageLoginsSystemTest {
                 .contains(" 401 ");
         countWithSpark();
 
-        ann.run("slipway app scale bank/cassandra 2 --wait; slipway service bank/cassandra plan start repair --wait");
+        ann.run("slipway app scale bank/cassandra 2 --wait");
+        // The pipeline's plan add-replicas may run first.
+        ann.await("slipway service bank/cassandra plan start repair --wait && echo exit=$?", "exit=0");
         String select = "slipway service bank/cassandra shell -- -e 'SELECT * FROM k.t'";
         assertThat(ann.run(select)).contains("kept");
         ann.run(switchTo + false);
