@@ -55,7 +55,8 @@ record Slipway(String launcher) implements Contender {
         double staying = instances <= PARALLEL ? 0 : (double) (instances - PARALLEL) / instances;
         at(node).send("PUT", "/v2/apps/" + id + "?force=true", """
             {"id": "/%s", "instances": %d, "args": ["/bin/sleep", "%s"], "cpus": 0.01, "mem": 16, "backoffSeconds": 0,
-             "portDefinitions": [], "upgradeStrategy": {"minimumHealthCapacity": %s, "maximumOverCapacity": 0}}""".formatted(id, instances, argument, staying));
+             "portDefinitions": [], "upgradeStrategy": {"minimumHealthCapacity": %s, "maximumOverCapacity": 0}}
+            """.formatted(id, instances, argument, staying));
     }
 
     @Override
