@@ -35,7 +35,9 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -199,8 +201,14 @@ public final class Sink {
     }
 
     private void poll(Duration timeout) {
-        ConsumerRecords<byte[], byte[]> records = consumer.poll(timeout);
-        if (records.isEmpty()) {
+        ConsumerRecords<byte[], byte[]> records;
+        try {
+            records = consumer.poll(timeout);
+        } catch (OffsetOutOfRangeException e) {
+            moveIntoRange(e);
+            return;
+        }
+        if (records.nextOffsets().isEmpty()) {
             return;
         }
         Layouts current = store.layouts();
@@ -210,10 +218,11 @@ public final class Sink {
         }
         long now = clock.millis();
         int taken = 0;
-        for (TopicPartition partition : records.partitions()) {
-            List<ConsumerRecord<byte[], byte[]>> messages = records.records(partition);
-            OffsetTracker.Chunk chunk = trackers.computeIfAbsent(partition, p -> new OffsetTracker())
-                    .add(messages.size(), messages.get(messages.size() - 1).offset() + 1);
+        // These also pass aborted messages and the markers of transactions, which would stay as lag.
+        for (var next : records.nextOffsets().entrySet()) {
+            List<ConsumerRecord<byte[], byte[]>> messages = records.records(next.getKey());
+            OffsetTracker.Chunk chunk = trackers.computeIfAbsent(next.getKey(), p -> new OffsetTracker())
+                    .add(messages.size(), next.getValue().offset());
             for (ConsumerRecord<byte[], byte[]> message : messages) {
                 take(message, chunk, now);
                 if (++taken % MESSAGES_PER_ROUND == 0) {
@@ -222,6 +231,29 @@ public final class Sink {
             }
         }
         messagesRead.add(records.count());
+    }
+
+    /** Offsets that Kafka has deleted unread become one dead letter, so they are a problem until it is dismissed. */
+    private void moveIntoRange(OffsetOutOfRangeException problem) {
+        if (problem instanceof LogTruncationException truncated && !truncated.divergentOffsets().isEmpty()) {
+            truncated.divergentOffsets().forEach(consumer::seek);
+            return;
+        }
+        try {
+            consumer.beginningOffsets(problem.partitions()).forEach((partition, first) -> {
+                long unread = problem.offsetOutOfRangePartitions().getOrDefault(partition, first);
+                if (unread < first) {
+                    sendDeadLetter(
+                            new Received(partition.topic(), partition.partition(), unread, clock.millis(), null),
+                            trackers.computeIfAbsent(partition, p -> new OffsetTracker()).add(1, first),
+                            "Kafka has deleted the offsets " + unread + " to " + (first - 1) + " before they were"
+                                    + " stored; send that data again, and raise the topic's retention");
+                }
+                consumer.seek(partition, first);
+            });
+        } catch (RetriableException e) {
+            LOG.warn("cannot find out where {} begin, retrying: {}", problem.partitions(), e.getMessage());
+        }
     }
 
     private void take(ConsumerRecord<byte[], byte[]> message, OffsetTracker.Chunk chunk, long now) {
@@ -515,7 +547,8 @@ public final class Sink {
         Map<String, Object> config = plan.topics().clientSettings();
         config.put(ConsumerConfig.GROUP_ID_CONFIG, plan.group());
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+        config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
+        config.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         // So few that they are still in the processor's cache when they are parsed.
         config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 500);
         // Otherwise the broker is busy with requests for a few rows.

@@ -57,9 +57,10 @@ final class StoredOffsets {
         tables.saveOffsets(latest, newest);
     }
 
-    /** Moves the consumer back if the keyspace lacks messages. Returns the committed offsets that count. */
+    /** Places the consumer, further back if the keyspace lacks messages. Returns the committed offsets that count. */
     Map<TopicPartition, OffsetAndMetadata> resume(Consumer<?, ?> consumer, Set<TopicPartition> assigned) {
         Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(assigned, Duration.ofSeconds(10));
+        Map<TopicPartition, Long> beginnings = consumer.beginningOffsets(assigned, Duration.ofSeconds(10));
         Map<Integer, Long> stored = tables.offsets(latest);
         Map<Integer, Long> sure = tables.offsets(settled);
         Map<TopicPartition, OffsetAndMetadata> start = new HashMap<>();
@@ -67,8 +68,13 @@ final class StoredOffsets {
         for (TopicPartition partition : assigned) {
             OffsetAndMetadata offset = committed.get(partition);
             long own = stored.getOrDefault(partition.partition(), Long.MAX_VALUE);
-            if (offset == null || !offset.metadata().startsWith(MARK) || own == Long.MAX_VALUE) {
-                first.put(partition.partition(), offset == null ? 0 : offset.offset());
+            if (offset == null) {
+                // Kafka also forgets the offsets of an idle group. Before the beginning, the sink notices its loss.
+                long from = Math.min(own, beginnings.getOrDefault(partition, 0L));
+                consumer.seek(partition, from);
+                first.put(partition.partition(), from);
+            } else if (!offset.metadata().startsWith(MARK) || own == Long.MAX_VALUE) {
+                first.put(partition.partition(), offset.offset());
             } else if (own < offset.offset()) {
                 long from = Math.min(own, sure.getOrDefault(partition.partition(), own));
                 LOG.warn("the keyspace is older than the offset of {}, which is read again from {}", partition, from);

@@ -36,9 +36,6 @@ public final class TopicReader implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_POLLS = 100;
 
-    /** A lag up to this may consist of the markers that end transactions, which a sink never commits. */
-    private static final int MAX_MARKERS = 100;
-
     private final TopicAddress address;
     private final Admin admin;
     private @Nullable KafkaConsumer<byte[], byte[]> consumer;
@@ -55,7 +52,7 @@ public final class TopicReader implements AutoCloseable {
         }
     }
 
-    /** The messages that a group has not committed. */
+    /** The messages that a group has not committed, also those that Kafka has deleted. */
     public List<Span> unread(String group) {
         List<Span> all = contents(address.topic()).map(Contents::spans).orElse(List.of());
         Map<TopicPartition, OffsetAndMetadata> committed = find(admin.listConsumerGroupOffsets(group)
@@ -64,10 +61,7 @@ public final class TopicReader implements AutoCloseable {
         List<Span> unread = new ArrayList<>();
         for (Span span : all) {
             OffsetAndMetadata done = committed.get(new TopicPartition(address.topic(), span.partition()));
-            Span rest = done == null ? span : span.notBefore(done.offset());
-            boolean onlyMarkers =
-                    rest.size() <= MAX_MARKERS && read(address.topic(), rest).isEmpty();
-            unread.add(onlyMarkers ? rest.notBefore(rest.until()) : rest);
+            unread.add(done == null ? span : new Span(span.partition(), done.offset(), span.until()));
         }
         return unread;
     }
