@@ -43,7 +43,7 @@ record CellRules(List<String> missing, List<String> required, Map<String, String
      */
     String value(TagColumn tag, String text) {
         if (text.isEmpty() && required.contains(tag.name())) {
-            throw new IllegalArgumentException("column " + tag.column() + " is empty, expected a value");
+            throw new RowMapper.LeftOutException("column " + tag.column() + " is empty, expected a value");
         }
         if (isMissing(text)) {
             return "";

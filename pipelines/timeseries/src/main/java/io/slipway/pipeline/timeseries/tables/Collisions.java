@@ -1,5 +1,7 @@
 package io.slipway.pipeline.timeseries.tables;
 
+import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.rows.EventSorter;
 import java.io.Closeable;
@@ -13,27 +15,34 @@ final class Collisions implements Closeable {
     private static final byte[] NOTHING = {};
 
     /**
-     * @param same points with the metric, tags and time of an earlier one
-     * @param different those of them whose row is no exact repetition
+     * @param same points with the metric, tags and time of an earlier one, or with its identity
+     * @param different those of them whose row is neither an exact repetition nor a correction
      */
     record Count(long same, long different) {}
 
     private final EventSorter sorter;
+    private final Layouts layouts;
 
     /** @param folder for temporary files */
-    Collisions(Path folder) {
+    Collisions(Path folder, Layouts layouts) {
+        this.layouts = layouts;
         sorter = new EventSorter(folder, MEMORY_BYTES);
     }
 
-    void add(TableRow row, List<Point> points) throws IOException {
-        long content = 0;
+    /** @param event whether the row is counted, so that it repeats no other */
+    void add(TableRow row, boolean event, List<Point> points) throws IOException {
+        long content = event ? row.number() : 0;
         for (String text : row.values()) {
             content = hash(content, text);
         }
         long place = hash(
                 points.get(0).atMs() * 0x9E3779B97F4A7C15L, points.get(0).tags().text());
         for (Point point : points) {
-            sorter.add(new EventSorter.Message(hash(place, point.metric()), content, NOTHING, NOTHING));
+            String identity = layouts.of(point.metric()).identity();
+            String subject = identity == null ? null : point.tags().get(identity);
+            long key = subject == null ? place : hash(Bucket.of(point.atMs()).startMs(), subject);
+            sorter.add(new EventSorter.Message(
+                    hash(key, point.metric()), subject == null ? content : 0, NOTHING, NOTHING));
         }
     }
 

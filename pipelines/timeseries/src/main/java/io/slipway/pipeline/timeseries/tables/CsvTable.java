@@ -68,6 +68,11 @@ final class CsvTable implements Table {
     }
 
     @Override
+    public boolean guessesEncoding() {
+        return csv.linesInAnsi() > 0;
+    }
+
+    @Override
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>();
         if (layout.skippedRows() > 0) {
@@ -76,10 +81,6 @@ final class CsvTable implements Table {
         remarks.addAll(layout.repeatedNames());
         if (mayBeCutOff) {
             remarks.add("the last line has no line end; if the file is not complete, its last value may be cut off");
-        }
-        if (csv.linesInAnsi() > 0) {
-            remarks.add(csv.linesInAnsi() + " lines are not UTF-8; they were read as Windows-1252 (\"ANSI\"); if"
-                    + " texts are wrong, set encoding");
         }
         return remarks;
     }

@@ -52,6 +52,9 @@ public final class Options {
     static final String REQUIRED_TAGS = "required-tags";
     static final String TAG_FORMATS = "tag-formats";
     static final String DUPLICATES = "duplicates";
+    static final String INVALID_ROWS = "invalid-rows";
+
+    static final String ANSI = "windows-1252";
 
     /** No tags from columns. */
     static final String NONE = "none";
@@ -78,7 +81,8 @@ public final class Options {
             MISSING,
             REQUIRED_TAGS,
             TAG_FORMATS,
-            DUPLICATES);
+            DUPLICATES,
+            INVALID_ROWS);
 
     private static final String VALUE_PART = "'([^']*)'|\"([^\"]*)\"|\\\\?([^\\s'\"])";
     private static final Pattern PART = Pattern.compile(VALUE_PART);
@@ -99,6 +103,7 @@ public final class Options {
     final int firstYear;
     final boolean movesSkippedHour;
     final boolean acceptsDuplicates;
+    final boolean skipsInvalidRows;
     final CellRules cells;
 
     /**
@@ -118,6 +123,7 @@ public final class Options {
         timeFormat = parse(TIME_FORMAT, text -> TimeFormat.of(text, year));
         movesSkippedHour = choice(SKIPPED_HOUR, List.of("later"), word -> word) != null;
         acceptsDuplicates = choice(DUPLICATES, List.of("last"), word -> word) != null;
+        skipsInvalidRows = choice(INVALID_ROWS, List.of("skip"), word -> word) != null;
         Map<String, String> formats = parse(
                 TAG_FORMATS, text -> CellRules.checked(pairs(TAG_FORMATS, text).values()));
         cells = new CellRules(names(MISSING), names(REQUIRED_TAGS), formats == null ? Map.of() : Map.copyOf(formats));

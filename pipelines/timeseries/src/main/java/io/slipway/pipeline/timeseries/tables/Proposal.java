@@ -191,12 +191,18 @@ final class Proposal {
         Predicate<Column> used = free;
         if (!all) {
             Predicate<Column> unique = column -> column.isUnique() || column.hasDates();
-            String advice = "to use one, name all tags with tags";
-            findings.remark(
-                    "not used as tags, because almost every row has another value",
-                    survey.names(free.and(unique)),
-                    advice);
             used = free.and(unique.negate()).and(is(Column.Kind.EMPTY).negate());
+            List<String> leftOut = survey.names(free.and(unique));
+            List<String> kept = survey.names(used);
+            if (!leftOut.isEmpty()) {
+                findings.ask(
+                        Options.TAGS,
+                        String.join(", ", leftOut) + " would be left out, because times and texts that differ in most"
+                                + " rows make slow tags; which columns are the tags?",
+                        List.of(
+                                kept.isEmpty() ? Options.NONE : Options.list(kept),
+                                Options.list(survey.names(used.or(free.and(unique))))));
+            }
             findings.remark(
                     "used as tags, although they have numbers",
                     survey.names(used.and(is(Column.Kind.MEASUREMENT))),

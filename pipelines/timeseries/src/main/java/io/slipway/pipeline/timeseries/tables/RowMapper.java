@@ -29,6 +29,13 @@ final class RowMapper {
         }
     }
 
+    /** A row that has nothing to store, or that an option leaves out. */
+    static final class LeftOutException extends IllegalArgumentException {
+        LeftOutException(String reason) {
+            super(reason);
+        }
+    }
+
     private record Passed(ZoneOffsetTransition transition, LocalDateTime last, boolean later) {}
 
     private final Mapping mapping;
@@ -80,7 +87,7 @@ final class RowMapper {
             points.add(new Point(metric(row, i), all, atMs, number));
         }
         if (points.isEmpty()) {
-            throw new IllegalArgumentException("the row has no value in " + Options.list(mapping.values()));
+            throw new LeftOutException("the row has no value in " + Options.list(mapping.values()));
         }
         return points;
     }
@@ -146,6 +153,9 @@ final class RowMapper {
             return Objects.requireNonNull(moment.instant());
         }
         ZoneId zone = mapping.given().zone;
+        if (moment.abbreviation() != null) {
+            return local.toInstant(ZoneAbbreviations.offset(moment.abbreviation(), local, zone));
+        }
         if (zone == null) {
             throw new IllegalArgumentException("time '" + text + "' has no time zone; set zone");
         }

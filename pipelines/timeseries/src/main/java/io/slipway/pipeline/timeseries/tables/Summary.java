@@ -30,6 +30,9 @@ public final class Summary {
     private long points;
     private long rejected;
     private long repeatedHour;
+    private long invalid;
+    private String firstInvalid = "";
+    private boolean guessedEncoding;
     private Collisions.Count collisions = new Collisions.Count(0, 0);
     private long future;
     private long before1973;
@@ -56,25 +59,36 @@ public final class Summary {
         }
     }
 
-    synchronized void collisions(Collisions.Count count) {
+    synchronized void finish(Collisions.Count count, boolean encodingGuessed) {
         collisions = count;
+        guessedEncoding = encodingGuessed;
+    }
+
+    synchronized boolean guessedEncoding() {
+        return guessedEncoding;
     }
 
     synchronized Collisions.Count collisions() {
         return collisions;
     }
 
-    synchronized void reject(long number, String reason) {
+    synchronized void reject(long number, IllegalArgumentException problem) {
         rows++;
         rejected++;
+        repeatedHour += problem instanceof RowMapper.RepeatedHourException ? 1 : 0;
+        if (!(problem instanceof RowMapper.LeftOutException) && invalid++ == 0) {
+            firstInvalid = "line " + number + ": " + problem.getMessage();
+        }
         if (rejections.size() < SHOWN_REJECTIONS) {
-            rejections.add(Map.of("line", number, "reason", reason));
+            rejections.add(Map.of("line", number, "reason", String.valueOf(problem.getMessage())));
         }
     }
 
-    synchronized void rejectRepeatedHour(long number, String reason) {
-        reject(number, reason);
-        repeatedHour++;
+    /** The rows with data that would be lost, in words; empty if there are none. */
+    synchronized String invalidRows() {
+        return invalid == 0
+                ? ""
+                : (invalid == 1 ? "1 row does not fit (" : invalid + " rows do not fit (such as ") + firstInvalid + ")";
     }
 
     /** Rows so far. */
@@ -82,9 +96,9 @@ public final class Summary {
         return rows;
     }
 
-    /** Points so far. */
+    /** Points so far; after the last row, without those that later ones replace. */
     public synchronized long points() {
-        return points;
+        return points - collisions.same();
     }
 
     /** Rows that do not fit. */
@@ -109,7 +123,7 @@ public final class Summary {
     public synchronized Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("rows", rows);
-        fields.put("points", points);
+        fields.put("points", points());
         fields.put("rejected", rejected);
         fields.put("rejections", List.copyOf(rejections));
         fields.put("metrics", List.copyOf(metrics));
@@ -129,8 +143,7 @@ public final class Summary {
                     + "; unless they are a forecast, check time-format");
         }
         if (collisions.same() > 0) {
-            warnings.add(collisions.same() + " points have the same time and tags as an earlier one and replace it;"
-                    + " a tag that tells them apart keeps both");
+            warnings.add(collisions.same() + " points are not counted, because later rows repeat or replace them");
         }
         if (series.size() > MANY_SERIES) {
             warnings.add("there are more than " + MANY_SERIES + " different combinations of tags, which makes queries"

@@ -58,8 +58,13 @@ record TimeFormat(String name, List<Function<String, @Nullable Moment>> readers)
      *
      * @param instant null if the time zone is not known
      * @param local the time without a zone, if {@code instant} is null
+     * @param abbreviation of a zone, if it does not tell the offset
      */
-    record Moment(@Nullable Instant instant, @Nullable LocalDateTime local) {
+    record Moment(@Nullable Instant instant, @Nullable LocalDateTime local, @Nullable String abbreviation) {
+        Moment(@Nullable Instant instant, @Nullable LocalDateTime local) {
+            this(instant, local, null);
+        }
+
         /** The time, in UTC if it has no zone. */
         Instant roughly() {
             return instant != null ? instant : Objects.requireNonNull(local).toInstant(ZoneOffset.UTC);
@@ -91,7 +96,7 @@ record TimeFormat(String name, List<Function<String, @Nullable Moment>> readers)
             return text -> {
                 var end = new ParsePosition(0);
                 return format.parseObject(text, end) instanceof TemporalAccessor time && end.getIndex() == text.length()
-                        ? moment(time)
+                        ? moment(time, text)
                         : null;
             };
         } catch (IllegalArgumentException e) {
@@ -128,16 +133,18 @@ record TimeFormat(String name, List<Function<String, @Nullable Moment>> readers)
         return null;
     }
 
-    private static @Nullable Moment moment(TemporalAccessor time) {
-        if (time.isSupported(ChronoField.INSTANT_SECONDS)) {
+    private static @Nullable Moment moment(TemporalAccessor time, String text) {
+        ZoneId zone = time.query(TemporalQueries.zone());
+        String abbreviation = zone == null || time.query(TemporalQueries.offset()) != null ? null : ZoneAbbreviations.in(text, zone);
+        if (abbreviation == null && time.isSupported(ChronoField.INSTANT_SECONDS)) {
             return new Moment(Instant.from(time), null);
         }
         try {
             LocalDate date = time.query(TemporalQueries.localDate());
             LocalDateTime local = (date == null ? firstDay(time) : date).atTime(clock(time));
-            ZoneId zone = time.query(TemporalQueries.zone());
+            zone = abbreviation == null ? zone : ZoneAbbreviations.onlyOffset(abbreviation);
             return zone == null
-                    ? new Moment(null, local)
+                    ? new Moment(null, local, abbreviation)
                     : new Moment(local.atZone(zone).toInstant(), null);
         } catch (DateTimeException e) {
             return null;

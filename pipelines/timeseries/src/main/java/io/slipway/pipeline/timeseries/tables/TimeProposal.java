@@ -102,7 +102,7 @@ final class TimeProposal {
             century(reading, now);
         }
         if (reading.lacksZone && options.zone == null) {
-            findings.ask(Options.ZONE, times + " have no time zone; where were they written?", List.of());
+            findings.ask(Options.ZONE, times + " have no clear time zone; where were they written?", List.of());
         }
         return TimeFormat.of(reading.format.name(), options.firstYear);
     }
@@ -119,8 +119,10 @@ final class TimeProposal {
                             + "; which is the earliest year that two digits can mean?",
                     List.of(String.valueOf(year - 99), "1900", "2000"));
         } else {
-            findings.remark(
-                    "years have two digits and were read as 2000 or later; if they are earlier, set first-year");
+            findings.ask(
+                    Options.FIRST_YEAR,
+                    "years have two digits; which is the earliest year that they can mean?",
+                    List.of("2000", "1900"));
         }
     }
 }

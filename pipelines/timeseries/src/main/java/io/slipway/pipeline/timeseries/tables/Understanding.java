@@ -63,6 +63,14 @@ public final class Understanding {
 
     /** What can only be asked after all rows were converted, or null. */
     public @Nullable Question question(Summary summary) {
+        Options given = Objects.requireNonNull(mapping).given();
+        if (summary.guessedEncoding() && given.encoding == null) {
+            return new Question(
+                    Options.ENCODING,
+                    "some lines are not UTF-8; which encoding do they have? Spreadsheets in Western languages write "
+                            + Options.ANSI,
+                    List.of(Options.ANSI, "windows-1250", "windows-1251", "gbk", "shift_jis"));
+        }
         if (summary.repeatedHour() > 0) {
             return new Question(
                     Options.REPEATED_HOUR,
@@ -72,19 +80,22 @@ public final class Understanding {
                             .map(RepeatedHour::option)
                             .toList());
         }
-        return duplicates(summary);
+        if (summary.points() > 0 && !summary.invalidRows().isEmpty() && !given.skipsInvalidRows) {
+            return new Question(
+                    Options.INVALID_ROWS,
+                    summary.invalidRows() + "; load the file without such rows?",
+                    List.of("skip"));
+        }
+        return duplicates(summary, mapping);
     }
 
-    private @Nullable Question duplicates(Summary summary) {
+    private @Nullable Question duplicates(Summary summary, Mapping known) {
         long lost = summary.collisions().different();
-        if (lost == 0
-                || mapping == null
-                || mapping.given().acceptsDuplicates
-                || mapping.given().text(Options.TAGS) != null) {
+        if (lost == 0 || known.given().acceptsDuplicates) {
             return null;
         }
         String problem = lost + " points would replace one of another row with the same time and tags; ";
-        List<String> choices = furtherTags(mapping);
+        List<String> choices = known.given().text(Options.TAGS) == null ? furtherTags(known) : List.of();
         return choices.isEmpty()
                 ? new Question(Options.DUPLICATES, problem + "is the last row the right one?", List.of("last"))
                 : new Question(

@@ -34,7 +34,7 @@ public record UserFile(Path path, String name, AtomicLong bytesRead) {
      */
     public Understanding understand(Options given, Instant now, Layouts layouts) throws IOException {
         byte[] start;
-        try (BufferedInputStream in = open(given)) {
+        try (BufferedInputStream in = openCsv(given)) {
             start = JsonRows.start(in);
         }
         if (new String(start, StandardCharsets.UTF_8).isBlank()) {
@@ -74,7 +74,7 @@ public record UserFile(Path path, String name, AtomicLong bytesRead) {
                     List.of("yes", "no"));
         }
         return shape(
-                () -> new CsvTable(open(options), layout),
+                () -> new CsvTable(openCsv(options), layout),
                 options.with(Options.DELIMITER, separator.replace("\t", "tab"))
                         .with(Options.HEADER, layout.hasHeader() ? "yes" : "no"));
     }
@@ -82,10 +82,10 @@ public record UserFile(Path path, String name, AtomicLong bytesRead) {
     private @Nullable Shape json(Options options, Findings findings) throws IOException {
         String given = options.text(Options.ROWS);
         if (given != null) {
-            return shape(() -> new JsonTable(new JsonRows(open(options), given)), options);
+            return shape(() -> new JsonTable(new JsonRows(open(options.encoding), given)), options);
         }
         List<String> arrays;
-        try (InputStream in = open(options)) {
+        try (InputStream in = open(options.encoding)) {
             arrays = JsonRows.arrays(in);
         }
         if (arrays.size() > 1) {
@@ -99,7 +99,7 @@ public record UserFile(Path path, String name, AtomicLong bytesRead) {
         findings.remark(
                 "the rows are those of a list", arrays, "with rows set to " + JsonRows.TOP + " the file is one row");
         return arrays.isEmpty()
-                ? shape(() -> new JsonTable(new JsonRows(open(options), JsonRows.TOP)), options)
+                ? shape(() -> new JsonTable(new JsonRows(open(options.encoding), JsonRows.TOP)), options)
                 : json(options.with(Options.ROWS, arrays.get(0)), findings);
     }
 
@@ -152,29 +152,31 @@ public record UserFile(Path path, String name, AtomicLong bytesRead) {
         }
         var mapper = new RowMapper(mapping);
         try (Table table = understanding.open();
-                var collisions = new Collisions(path.toAbsolutePath().resolveSibling("."))) {
+                var collisions = new Collisions(path.toAbsolutePath().resolveSibling("."), understanding.layouts())) {
             for (TableRow row = table.next(); row != null; row = table.next()) {
                 List<Point> converted;
                 try {
                     converted = mapper.points(row, table.columns());
-                } catch (RowMapper.RepeatedHourException e) {
-                    summary.rejectRepeatedHour(row.number(), String.valueOf(e.getMessage()));
-                    continue;
                 } catch (IllegalArgumentException e) {
-                    summary.reject(row.number(), String.valueOf(e.getMessage()));
+                    summary.reject(row.number(), e);
                     continue;
                 }
                 summary.add(converted, understanding);
-                collisions.add(row, converted);
+                collisions.add(row, mapping.values().contains(Mapping.EVENTS), converted);
                 points.accept(converted);
             }
-            summary.collisions(collisions.count());
+            summary.finish(collisions.count(), table.guessesEncoding());
             return table.remarks();
         }
     }
 
-    private BufferedInputStream open(Options options) throws IOException {
+    /** The reader of CSV takes lines that are not UTF-8 for Windows-1252, so a file may mix the two. */
+    private BufferedInputStream openCsv(Options options) throws IOException {
         Charset encoding = options.encoding;
+        return open(encoding != null && encoding.name().equals(Options.ANSI) ? null : encoding);
+    }
+
+    private BufferedInputStream open(@Nullable Charset encoding) throws IOException {
         bytesRead.set(0);
         InputStream in = Decompression.of(new Counted(Files.newInputStream(path), bytesRead));
         return encoding == null ? Unicode.utf8(in) : Unicode.utf8(in, encoding);

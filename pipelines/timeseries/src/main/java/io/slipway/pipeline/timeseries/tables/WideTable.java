@@ -114,6 +114,11 @@ final class WideTable implements Table {
     }
 
     @Override
+    public boolean guessesEncoding() {
+        return table.guessesEncoding();
+    }
+
+    @Override
     public List<String> remarks() {
         return table.remarks();
     }

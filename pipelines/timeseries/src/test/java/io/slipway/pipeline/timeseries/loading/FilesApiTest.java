@@ -33,6 +33,8 @@ class FilesApiTest {
     private static final String CONTENT = "time,site,kw\n2024-03-25 14:30:00,a,12.5\n2024-03-25 15:00:00,b,x\n"
             + "2024-03-25 15:00:00,b,1\n2024-03-25 16:00:00,b,2\n2024-03-25 17:00:00,b,3\n";
 
+    private static final Map<String, String> ANSWERS = Map.of("zone", "UTC", "invalid-rows", "skip");
+
     private final MemoryStore store = new MemoryStore();
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
 
@@ -96,7 +98,9 @@ class FilesApiTest {
         assertThat(asking.path("state").asText()).isEqualTo("asking");
         assertThat(asking.path("questions").path(0).path("option").asText()).isEqualTo("zone");
 
-        JsonNode checked = run(file, "check", Map.of("zone", "UTC"));
+        assertThat(run(file, "load", Map.of("zone", "UTC")).at("/questions/0/option").asText()).isEqualTo("invalid-rows");
+
+        JsonNode checked = run(file, "check", ANSWERS);
         assertThat(checked.path("state").asText()).isEqualTo("checked");
         assertThat(checked.path("result").path("points").asInt()).isEqualTo(4);
         assertThat(checked.path("result")
@@ -107,7 +111,7 @@ class FilesApiTest {
                 .isEqualTo(3);
         assertThat(stored()).isZero();
 
-        assertThat(run(file, "load", Map.of("zone", "UTC")).path("state").asText())
+        assertThat(run(file, "load", ANSWERS).path("state").asText())
                 .isEqualTo("loaded");
         assertThat(stored()).isEqualTo(4);
     }
@@ -178,9 +182,9 @@ class FilesApiTest {
     @Test
     void unloadsOnlyThePointsOfTheFile() throws Exception {
         store.add("power", Instant.parse("2024-03-25T15:30:00Z").toEpochMilli(), Map.of("site", "b"));
-        run(upload(CONTENT), "load", Map.of("zone", "UTC"));
+        run(upload(CONTENT), "load", ANSWERS);
 
-        assertThat(run(upload(CONTENT), "unload", Map.of("zone", "UTC"))
+        assertThat(run(upload(CONTENT), "unload", ANSWERS)
                         .path("deleted")
                         .asInt())
                 .isEqualTo(4);
@@ -192,7 +196,7 @@ class FilesApiTest {
     void correctsThePointsOfAnyMetricWithAnIdentity() throws Exception {
         store.setLayout("power", new Layout(List.of("site"), "reading"));
 
-        run(
+        JsonNode loaded = run(
                 upload("time,site,reading,kw\n2024-03-25,a,1,5\n2024-03-25,a,2,6\n2024-03-25,b,1,7\n"),
                 "load",
                 Map.of("zone", "UTC"));
@@ -205,5 +209,6 @@ class FilesApiTest {
                 tags -> true,
                 (series, detail, atMs, value) -> points.add(series + " " + detail + " " + value));
         assertThat(points).containsExactly("site=a reading=2 6", "site=b reading=1 7");
+        assertThat(loaded.at("/result/points").asInt()).isEqualTo(2);
     }
 }

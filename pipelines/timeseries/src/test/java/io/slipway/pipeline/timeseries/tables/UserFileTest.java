@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.pipeline.timeseries.core.Layouts;
@@ -89,6 +90,70 @@ class UserFileTest {
 
     private String rejection() {
         return summary.firstRejection();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "EST, '', 17:00",
+        "MST, '', 19:00",
+        "CET, '', 11:00",
+        "cest, '', 10:00",
+        "MSK, '', 09:00",
+        "UTC, '', 12:00",
+        "GMT, '', 12:00",
+        "GMT+02:00, '', 10:00",
+        "Europe/Berlin, '', 10:00",
+        "EST, zone=Europe/Berlin, 17:00",
+        "IST, zone=Asia/Kolkata, 06:30",
+        "IST, zone=Europe/Dublin, 11:00",
+        "BST, zone=Europe/London, 11:00",
+        "CST, zone=America/Chicago, 18:00",
+        "CDT, zone=America/Havana, 16:00",
+        "CST, zone=+08:00, 04:00",
+        "NPT, zone=+05:45, 06:15"
+    })
+    void readsAbbreviationsOfZonesAsFixedOffsets(String zone, String options, String utc) throws IOException {
+        assertThat(points("time,site,kw\n2025-07-01 12:00:00 " + zone + ",a,1\n", options))
+                .containsExactly("power{site=a} 2025-07-01T" + utc + ":00Z 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"IST", "BST", "CST", "NPT"})
+    void asksWhatAnUnclearAbbreviationMeans(String zone) throws IOException {
+        String content = "time,site,kw\n2025-07-01 12:00:00 " + zone + ",a,1\n";
+
+        assertThat(question(content, "").option()).isEqualTo("zone");
+        assertThat(points(content, "zone=America/Denver")).isEmpty();
+        assertThat(rejection()).contains("the time zone " + zone, "set zone");
+    }
+
+    @Test
+    void asksBeforeRowsAreMergedAndCountsWhatStays() throws IOException {
+        String row = "2026-01-01T10:00:00Z,a,";
+        String content = "time,site,kw\n" + row + "1\n" + row + "2\n";
+
+        assertThat(question(content, "tags=site").option()).isEqualTo("duplicates");
+        assertThat(question("time,site,kw\n" + (row + "1\n").repeat(2), "value=1; tags=site").option())
+                .as("equal events are two")
+                .isEqualTo("duplicates");
+        points(content, "duplicates=last");
+        assertThat(summary.fields()).containsEntry("points", 1L);
+    }
+
+    @Test
+    void asksBeforeRowsAreDroppedUnlessTheyAreEmpty() throws IOException {
+        String content = "time,kw\n2026-01-01T10:00:00Z,1\n2026-01-01T11:00:00Z,\n2026-01-01T12:00:00Z,3\n";
+
+        Question question = question(content + "broken,3\n", "");
+
+        assertThat(question.option()).isEqualTo("invalid-rows");
+        assertThat(question.text()).startsWith("1 row does not fit (line 5: time is 'broken'");
+        assertThatNullPointerException().as("no question").isThrownBy(() -> question(content, ""));
+    }
+
+    @Test
+    void asksInsteadOfGuessingTheCentury() throws IOException {
+        assertThat(question("time,kw\n24.03.15,1\n", "zone=UTC").option()).isEqualTo("first-year");
     }
 
     @ParameterizedTest

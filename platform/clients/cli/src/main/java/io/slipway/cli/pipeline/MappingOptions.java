@@ -79,8 +79,7 @@ final class MappingOptions {
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "The encoding of a file that is neither Unicode nor Windows-1252, such as windows-1251 or"
-                    + " gbk.")
+            description = "The encoding of a file that is not Unicode, such as windows-1252 or gbk.")
     private @Nullable String encoding;
 
     @Option(
@@ -131,6 +130,9 @@ final class MappingOptions {
             description = "last keeps the last of several rows with the same time and tags.")
     private @Nullable String duplicates;
 
+    @Option(names = "--invalid-rows", paramLabel = "WHAT", description = "skip leaves out rows that do not fit.")
+    private @Nullable String invalidRows;
+
     /** The options that are set, by their names in the pipeline's API. */
     Map<String, String> given() {
         Map<String, String> given = new LinkedHashMap<>();
@@ -155,6 +157,7 @@ final class MappingOptions {
         put(given, "required-tags", requiredTags);
         put(given, "tag-formats", tagFormats);
         put(given, "duplicates", duplicates);
+        put(given, "invalid-rows", invalidRows);
         return given;
     }
 
