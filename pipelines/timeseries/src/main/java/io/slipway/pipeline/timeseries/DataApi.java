@@ -97,7 +97,6 @@ final class DataApi implements Endpoint, AutoCloseable {
         Map<String, Object> counters = queries.counters();
         counters.computeIfPresent("pointsWritten", (name, count) -> (long) count + received.sum());
         counters.put("pointsInFuture", store.pointsInFuture());
-        counters.put("losses", store.losses().counts());
         return counters;
     }
 

@@ -13,7 +13,6 @@ import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
-import io.slipway.pipeline.timeseries.watch.LossWatch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -42,7 +41,6 @@ public final class QueryProgram {
         var queries = new Queries(Duration.ofSeconds(timeoutSeconds), InstantSource.system());
         var api = new AtomicReference<@Nullable DataApi>();
         var metrics = new MetricsApi(settings, () -> counters(api.get(), queries));
-        var losses = new LossWatch(settings, placement.name());
         settings.check();
         var status = new ProgramStatus("query", InstantSource.system());
         program.closeAtEnd(metrics.listen(address));
@@ -60,7 +58,6 @@ public final class QueryProgram {
             Path folder = Path.of(System.getProperty("java.io.tmpdir"));
             api.set(program.closeAtEnd(new DataApi(
                     store, store.rollups(), store.sinkReports(), InstantSource.system(), status, maxPoints, folder)));
-            program.closeAtEnd(losses.start(store.losses(), store.watchTables(), false));
             status.running();
             LOG.info("serving the page at http://{}:{}/", address.host(), web.port());
             program.awaitStop();

@@ -22,7 +22,6 @@ import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.pipeline.timeseries.settings.SettingsException;
-import io.slipway.pipeline.timeseries.watch.LossWatch;
 import io.slipway.pipeline.timeseries.watch.TopicWatch;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Retry;
@@ -58,7 +57,6 @@ public final class SchemaProgram {
     private final ProgramStatus status = new ProgramStatus("schema", InstantSource.system());
     private final Placement placement;
     private final TopicWatch watch;
-    private final LossWatch losses;
     private final Registration registration;
     private final RetentionRules rules;
     private final List<String> alsoFor;
@@ -72,6 +70,7 @@ public final class SchemaProgram {
     private volatile Migrator.@Nullable Outcome outcome;
     private volatile List<String> migrationWarnings = List.of();
     private volatile List<String> retentionWarnings = List.of();
+    private volatile List<String> lateWarnings = List.of();
 
     private SchemaProgram(Program program, Settings settings) {
         this.program = program;
@@ -82,7 +81,6 @@ public final class SchemaProgram {
         registration = new Registration(
                 placement, Set.copyOf(settings.list("KAFKA_TOPIC")), settings.text("RETENTION", ""), System.getenv());
         watch = new TopicWatch(settings, placement.name(), System.getenv(), InstantSource.system());
-        losses = new LossWatch(settings, placement.name());
         keeper = new StorageKeeper(settings);
         wipe = new Wipe(settings, placement);
         kept = new KeptRetention(settings, placement.name());
@@ -217,7 +215,7 @@ public final class SchemaProgram {
                         watch.warnings(),
                         retentionWarnings,
                         keeper.warnings(),
-                        losses.warnings())
+                        lateWarnings)
                 .flatMap(List::stream)
                 .forEach(report.putArray("warnings")::add);
         return report.toString();
@@ -235,7 +233,6 @@ public final class SchemaProgram {
         status.done();
         Daemons.start("upkeep", () -> keeper.run(program));
         program.closeAtEnd(watch.start(points.watchTables(), () -> placement.group(keyspace)));
-        program.closeAtEnd(losses.start(points.losses(), points.watchTables(), true));
         if (!rules.rules().isEmpty()) {
             expire(points);
         }
@@ -266,7 +263,8 @@ public final class SchemaProgram {
                 long nowMs = InstantSource.system().millis();
                 if (nowMs >= dueMs) {
                     dueMs = nowMs + EXPIRY_INTERVAL.toMillis();
-                    long rollUps = new Expiry(points, shared).run(nowMs);
+                    lateWarnings = List.of();
+                    long rollUps = new Expiry(points, shared, this::warnOfLatePoints).run(nowMs);
                     LOG.info("points beyond their retention were removed, {} roll-ups were written", rollUps);
                     status.setError(null);
                 }
@@ -277,6 +275,11 @@ public final class SchemaProgram {
             }
             program.pause(REVIEW_INTERVAL);
         }
+    }
+
+    private void warnOfLatePoints(String problem) {
+        LOG.warn("{}", problem);
+        lateWarnings = List.of(problem);
     }
 
     /** Finds the other users of the keyspace, and warns if they hold points back. */
@@ -333,9 +336,6 @@ public final class SchemaProgram {
         counters.put("schemaVersion", outcome == null ? null : outcome.version());
         counters.put("done", outcome != null);
         counters.putAll(watch.counters());
-        if (outcome != null) {
-            counters.put("losses", keeper.store().losses().counts());
-        }
         return counters;
     }
 }

@@ -21,7 +21,6 @@ import io.slipway.pipeline.timeseries.sinks.SinkReporter;
 import io.slipway.pipeline.timeseries.tables.MessageMapper;
 import io.slipway.pipeline.timeseries.tables.Options;
 import io.slipway.pipeline.timeseries.tables.TableException;
-import io.slipway.pipeline.timeseries.watch.LossWatch;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -56,7 +55,6 @@ public final class SinkProgram {
         int maxInFlight = settings.number("MAX_IN_FLIGHT", 128, 1, 10_000);
         MessageMapper mapper = mapper(settings, topicAddress);
         var metrics = new MetricsApi(settings, this::counters);
-        var losses = new LossWatch(settings, placement.name());
         settings.check();
 
         program.closeAtEnd(metrics.listen(address));
@@ -94,7 +92,6 @@ public final class SinkProgram {
         var letters = new LettersApi(topicAddress, store, store.watchTables(), mapper(settings, topicAddress));
         running = new Running(started, topics, store, letters);
         program.onStop(started::stop);
-        program.closeAtEnd(losses.start(store.losses(), store.watchTables(), false));
         status.running();
         program.closeAtEnd(new SinkReporter(
                         topicAddress.topic(),
@@ -161,7 +158,6 @@ public final class SinkProgram {
         if (now != null) {
             counters.putAll(now.sink().counters());
             counters.put("pointsInFuture", now.store().pointsInFuture());
-            counters.put("losses", now.store().losses().counts());
             counters.put("group", now.sink().group());
         }
         return counters;

@@ -50,7 +50,6 @@ final class StorageKeeper {
     /** Runs until the program stops. */
     void run(Program program) {
         Upkeep upkeep = store().upkeep(compactAfter, keepReplaced);
-        upkeep.findMerges(store().losses());
         BlockCheck blocks = upkeep.blockCheck();
         Duration pause = Collections.min(List.of(SHARED_PAUSE, compactAfter.dividedBy(2)));
         long pausesToRun =

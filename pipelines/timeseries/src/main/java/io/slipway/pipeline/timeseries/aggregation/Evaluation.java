@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.aggregation;
 
 import io.slipway.pipeline.timeseries.core.Chunk;
+import io.slipway.pipeline.timeseries.core.Details;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Tags;
 import java.util.ArrayList;
@@ -174,7 +175,8 @@ public final class Evaluation {
 
         void add(Tags of, Chunk chunk) {
             if (!query.excludeTags()) {
-                of.values()
+                of.filter(name -> !name.equals(Details.NANOS))
+                        .values()
                         .forEach((name, value) -> listedTags +=
                                 tags.computeIfAbsent(name, n -> new TreeSet<>()).add(value) ? 1 : 0);
             }

@@ -6,7 +6,6 @@ import io.slipway.pipeline.timeseries.chunks.Conversion;
 import io.slipway.pipeline.timeseries.chunks.Upkeep;
 import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Layouts;
-import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -38,7 +37,6 @@ public final class PointStore implements Store, AutoCloseable {
     private final RollupStore rollups;
     private final SinkReports sinkReports;
     private final FuturePoints future = new FuturePoints(InstantSource.system());
-    private final Losses losses = new Losses();
     private final MetricTable metrics;
     private final TagTable tags;
     private final CassandraRows rows;
@@ -152,11 +150,6 @@ public final class PointStore implements Store, AutoCloseable {
     }
 
     @Override
-    public Losses losses() {
-        return losses;
-    }
-
-    @Override
     public long pointsInFuture() {
         return future.count();
     }
@@ -168,10 +161,7 @@ public final class PointStore implements Store, AutoCloseable {
 
     @Override
     public CompletionStage<Void> write(List<StoredPoint> points) {
-        return write(points, Track::pointsOf).thenRun(() -> {
-            future.note(points);
-            losses.checkTimes(points);
-        });
+        return write(points, Track::pointsOf).thenRun(() -> future.note(points));
     }
 
     @Override

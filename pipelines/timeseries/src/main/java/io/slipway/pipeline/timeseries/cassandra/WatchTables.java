@@ -4,23 +4,17 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
-import io.slipway.pipeline.timeseries.core.Loss;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the warnings about sinks and losses, how far sinks have read, and which dead letters are closed. Throws
+ * Keeps the warnings about sinks, how far sinks have read, and which dead letters are closed. Throws
  * {@code StoreException}s. Thread-safe.
  */
 public final class WatchTables {
-    /** Begins the key of an installation's losses in the table of warnings. No topic has this character. */
-    private static final String LOSSES = "#";
-
     private final CqlSession session;
     private final String keyspace;
 
@@ -36,35 +30,6 @@ public final class WatchTables {
                 topic,
                 group,
                 warnings);
-    }
-
-    /** Replaces an installation's problem about a loss. */
-    public void reportLoss(String installation, Loss loss, String problem, Duration life) {
-        execute(
-                "INSERT INTO " + keyspace + ".sink_warnings (topic, consumer_group, warnings) VALUES (?, ?, ?)"
-                        + " USING TTL " + life.toSeconds(),
-                LOSSES + installation,
-                loss.label(),
-                List.of(problem + "."));
-    }
-
-    /** Ends that problem. */
-    public void forgetLoss(String installation, Loss loss) {
-        execute(
-                "DELETE FROM " + keyspace + ".sink_warnings WHERE topic = ? AND consumer_group = ?",
-                LOSSES + installation,
-                loss.label());
-    }
-
-    /** An installation's problems about losses by their labels, without the last full stop. */
-    public Map<String, String> losses(String installation) {
-        Map<String, String> problems = new TreeMap<>();
-        String select = "SELECT consumer_group, warnings FROM " + keyspace + ".sink_warnings WHERE topic = ?";
-        for (Row row : execute(select, LOSSES + installation)) {
-            Objects.requireNonNull(row.getList(1, String.class))
-                    .forEach(problem -> problems.put(row.getString(0), problem.substring(0, problem.length() - 1)));
-        }
-        return problems;
     }
 
     /** None in a keyspace that has not been migrated yet. */

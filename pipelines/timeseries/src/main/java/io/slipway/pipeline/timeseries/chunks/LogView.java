@@ -1,7 +1,6 @@
 package io.slipway.pipeline.timeseries.chunks;
 
 import io.slipway.pipeline.timeseries.core.Bucket;
-import io.slipway.pipeline.timeseries.core.Merges;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.Track;
@@ -58,15 +57,11 @@ final class LogView {
         return shared.computeIfAbsent(track, key -> new ConcurrentSkipListMap<>());
     }
 
-    /** @param merges is shown the points */
-    void add(long writer, long version, byte[] entry, @Nullable Merges merges) {
+    void add(long version, byte[] entry) {
         weight.addAndGet(Tail.POINT_WEIGHT);
         SharedEntries.read(entry, new SharedEntries.Reader() {
             @Override
-            public void point(Track track, String of, long atMs, Value value, long origin) {
-                if (merges != null && !track.ends()) {
-                    merges.checkStored(writer, track.metric(), of, atMs, origin);
-                }
+            public void point(Track track, String of, long atMs, Value value) {
                 String known = series.putIfAbsent(of, of);
                 Tail tail = bucketsOf(track)
                         .computeIfAbsent(Bucket.of(atMs), bucket -> {
@@ -190,7 +185,7 @@ final class LogView {
         ChunkTables.LogReader reader = (version, entry) -> {
             SharedEntries.read(entry, new SharedEntries.Reader() {
                 @Override
-                public void point(Track track, String of, long atMs, Value value, long origin) {
+                public void point(Track track, String of, long atMs, Value value) {
                     if (track.equals(manifest.track()) && Bucket.of(atMs).equals(manifest.bucket())) {
                         tail.add(version, of.intern(), atMs, value);
                         left[0] -= Tail.POINT_WEIGHT;

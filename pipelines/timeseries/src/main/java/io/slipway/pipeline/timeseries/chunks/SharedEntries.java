@@ -15,8 +15,8 @@ import java.util.Map;
  * The format of entries of the shared log, whose kinds follow those of {@link LogEntries}.
  *
  * <p>An entry of a process has compressed parts, which are applied in their order. A part has sections, each with a
- * track and some points without details. The text of a series is only at its first use in a part, and an origin only
- * where it changes. A section without points is a notice: the track has changed in another way. A lasting one also
+ * track and some points without details. The text of a series is only at its first use in a part.
+ * A section without points is a notice: the track has changed in another way. A lasting one also
  * stands for later changes, until the next checkpoint.
  *
  * <p>A checkpoint has, for each track and bucket, the first and last version of its points in the log.
@@ -28,6 +28,7 @@ final class SharedEntries {
     /** The flags of a point. */
     private static final int WHOLE = 1;
 
+    /** A stored point may be followed by a number about its sender, which nothing uses. */
     private static final int WITH_ORIGIN = 2;
 
     /** From so many points on, a track's own entry costs little more than its points, and needs less memory. */
@@ -38,7 +39,7 @@ final class SharedEntries {
 
     /** Gets the content of an entry. */
     interface Reader {
-        void point(Track track, String series, long atMs, Value value, long origin);
+        void point(Track track, String series, long atMs, Value value);
 
         void notice(Track track, boolean lasting);
     }
@@ -67,7 +68,6 @@ final class SharedEntries {
             var out = new ByteWriter();
             Map<String, Integer> known = new HashMap<>();
             long lastMs = 0;
-            long origin = 0;
             while (each.hasNext() && out.size() < PART_BYTES) {
                 var section = each.next();
                 write(section.getKey(), out).count(section.getValue().size());
@@ -76,8 +76,7 @@ final class SharedEntries {
                 }
                 for (StoredPoint point : section.getValue()) {
                     write(Series.tagsOf(point.series()), known, out).signed(point.atMs() - lastMs);
-                    write(point, point.origin() != origin, out);
-                    origin = point.origin();
+                    write(point, out);
                     lastMs = point.atMs();
                 }
             }
@@ -95,15 +94,11 @@ final class SharedEntries {
         return number == null ? out.count(0).text(series) : out.count(number);
     }
 
-    private static void write(StoredPoint point, boolean withOrigin, ByteWriter out) {
-        int flags = withOrigin ? WITH_ORIGIN : 0;
+    private static void write(StoredPoint point, ByteWriter out) {
         if (point.value() instanceof Value.Whole whole) {
-            out.count(flags | WHOLE).signed(whole.number());
+            out.count(WHOLE).signed(whole.number());
         } else {
-            out.count(flags).real(point.value().asDouble());
-        }
-        if (withOrigin) {
-            out.count(point.origin());
+            out.count(0).real(point.value().asDouble());
         }
     }
 
@@ -118,7 +113,6 @@ final class SharedEntries {
             var in = new ByteReader(new ByteReader(parts.bytes()).compressed());
             List<String> known = new ArrayList<>();
             long atMs = 0;
-            long origin = 0;
             while (in.hasMore()) {
                 var track = new Track(in.text(), in.flag());
                 int points = in.size();
@@ -133,8 +127,10 @@ final class SharedEntries {
                     atMs += in.signed();
                     int flags = in.size();
                     Value value = (flags & WHOLE) != 0 ? Value.of(in.signed()) : Value.of(in.real());
-                    origin = (flags & WITH_ORIGIN) != 0 ? in.count() : origin;
-                    reader.point(track, known.get((number == 0 ? known.size() : number) - 1), atMs, value, origin);
+                    if ((flags & WITH_ORIGIN) != 0) {
+                        in.count();
+                    }
+                    reader.point(track, known.get((number == 0 ? known.size() : number) - 1), atMs, value);
                 }
             }
         }

@@ -1,6 +1,5 @@
 package io.slipway.pipeline.timeseries.chunks;
 
-import io.slipway.pipeline.timeseries.core.Merges;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -26,7 +25,6 @@ final class SharedReader {
     private final AtomicLong begun = new AtomicLong();
     private long finished;
     private @Nullable StoreException failure;
-    private @Nullable Merges merges;
     private LogView view;
     private long viewHead = -1;
     private long viewSinceMs;
@@ -35,11 +33,6 @@ final class SharedReader {
         this.tables = tables;
         this.clock = clock;
         view = new LogView(tables, 0, Map.of());
-    }
-
-    /** Shows the points that it reads from now on to {@code checker}. */
-    synchronized void showTo(Merges checker) {
-        merges = checker;
     }
 
     /** A view with all entries that were complete before this call. Callers that come during a read share the next. */
@@ -121,7 +114,7 @@ final class SharedReader {
             if (writer != ChunkTables.CHECKPOINTS && head.getValue() > position) {
                 read = true;
                 tables.readShared(writer, new Versions(position + 1, head.getValue()), (version, entry) -> {
-                    view.add(writer, version, entry, merges);
+                    view.add(version, entry);
                     positions.put(writer, version);
                     return true;
                 });

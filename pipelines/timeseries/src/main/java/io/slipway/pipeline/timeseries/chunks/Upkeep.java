@@ -1,6 +1,5 @@
 package io.slipway.pipeline.timeseries.chunks;
 
-import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.time.Duration;
@@ -51,11 +50,6 @@ public final class Upkeep {
         this.cleaner = cleaner;
         this.compactAfter = compactAfter;
         this.maxWeight = maxWeight;
-    }
-
-    /** Also looks for points of different processes that have merged, since it reads the whole shared log anyway. */
-    public void findMerges(Losses losses) {
-        shared.showTo(losses.merges());
     }
 
     /**

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * How the points of a metric are stored. Series tags make up the partition and are indexed; the other tags only tell
  * points apart. Series tags must not change while the metric has points: they would be stored a second time.
  *
- * @param seriesTags empty if all tags are series tags
+ * @param seriesTags empty if all tags but the {@link Details} are series tags
  * @param identity the tag that names the subject of a point: of several points with the same value, only the last
  *     counts. Null if points are never corrected
  */
@@ -28,13 +28,13 @@ public record Layout(List<String> seriesTags, @Nullable String identity) {
         }
     }
 
-    /** Whether points can have tags that are not series tags. */
+    /** Whether it names the series tags. */
     public boolean hasDetail() {
         return !seriesTags.isEmpty();
     }
 
     /** Whether the tag {@code name} is a series tag. */
     public boolean isSeriesTag(String name) {
-        return seriesTags.isEmpty() || seriesTags.contains(name);
+        return seriesTags.isEmpty() ? !Details.has(name) : seriesTags.contains(name);
     }
 }

@@ -94,7 +94,7 @@ public final class PointJson {
                 JsonToken token = json.nextToken();
                 switch (field) {
                     case "name" -> name = text(json, token, "name");
-                    case "timestamp" -> atMs = whole(json, token);
+                    case "timestamp" -> atMs = WrongUnit.checked(whole(json, token));
                     case "value" -> value = number(json, token);
                     case "tags" -> readTags(json, token);
                     default -> json.skipChildren();

@@ -94,9 +94,6 @@ public interface Store {
         return storage().buckets(Track.pointsOf(metric), startMs, endMs);
     }
 
-    /** What this process has accepted and could not store as it was meant. */
-    Losses losses();
-
     /** How many of the points that this process has written were far in the future. */
     default long pointsInFuture() {
         return 0;

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param detailNames {@link Tags#hashOfNames} of {@code detail}
  * @param versionUs microseconds since 1970; of several points for the same subject, the one with the highest version
  *     counts. 0 for the time of writing
- * @param origin see {@link Merges#origin}; it is not part of the point
  */
 public record StoredPoint(
         String metric,
@@ -20,25 +19,19 @@ public record StoredPoint(
         String detail,
         long detailNames,
         Value value,
-        long versionUs,
-        long origin) {
+        long versionUs) {
     /** The approximate size of a row on the wire, without its detail. */
     private static final int ROW_BYTES = 40;
 
     /** Creates a point whose version is the time of writing. */
     public StoredPoint(
             String metric, String series, Bucket bucket, long atMs, String detail, long detailNames, Value value) {
-        this(metric, series, bucket, atMs, detail, detailNames, value, 0, 0);
+        this(metric, series, bucket, atMs, detail, detailNames, value, 0);
     }
 
     /** Returns a copy with another version. */
     public StoredPoint withVersion(long us) {
-        return new StoredPoint(metric, series, bucket, atMs, detail, detailNames, value, us, origin);
-    }
-
-    /** Returns a copy with another origin. */
-    public StoredPoint withOrigin(long other) {
-        return new StoredPoint(metric, series, bucket, atMs, detail, detailNames, value, versionUs, other);
+        return new StoredPoint(metric, series, bucket, atMs, detail, detailNames, value, us);
     }
 
     /** Another point with the same metric and tags. */

@@ -53,7 +53,7 @@ public final class StoredPointReader {
             return null;
         }
         long atMs = whole();
-        if (digits == 0 || !Point.isTime(atMs) || !skip(VALUE)) {
+        if (digits == 0 || !Point.isTime(atMs) || WrongUnit.isLikely(atMs, atMs) || !skip(VALUE)) {
             return null;
         }
         BigDecimal value = number();

@@ -1,9 +1,13 @@
 package io.slipway.pipeline.timeseries.export;
 
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
+import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Layout;
+import io.slipway.pipeline.timeseries.core.Points;
+import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.serving.Endpoint;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
@@ -47,7 +51,7 @@ public final class ExportApi implements Endpoint {
      *
      * @param tags points need these tags
      */
-    private record Selection(List<String> metrics, long startMs, long endMs, SortedMap<String, String> tags) {
+    private record Wanted(List<String> metrics, long startMs, long endMs, SortedMap<String, String> tags) {
         boolean mayMatch(Tags series, Layout layout) {
             return tags.entrySet().stream()
                     .allMatch(tag ->
@@ -64,7 +68,7 @@ public final class ExportApi implements Endpoint {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             return Response.error(405, request.path() + " does not support " + request.method() + ", expected GET");
         }
-        Selection selection;
+        Wanted selection;
         try {
             selection = selection(request.query());
         } catch (IllegalArgumentException e) {
@@ -80,7 +84,7 @@ public final class ExportApi implements Endpoint {
         return new Response(200, "text/csv; charset=UTF-8", out -> write(selection, columns, out));
     }
 
-    private Selection selection(Map<String, String> query) {
+    private Wanted selection(Map<String, String> query) {
         var tags = new TreeMap<String, String>();
         for (var parameter : query.entrySet()) {
             String name = parameter.getKey();
@@ -95,7 +99,7 @@ public final class ExportApi implements Endpoint {
         List<String> metrics = store.metricNames().stream()
                 .filter(name -> metric.isEmpty() || name.equals(metric))
                 .toList();
-        return new Selection(
+        return new Wanted(
                 metrics,
                 time("start", query.getOrDefault("start", ""), QueryJson.FIRST_MS),
                 time("end", query.getOrDefault("end", ""), QueryJson.LAST_MS),
@@ -117,29 +121,25 @@ public final class ExportApi implements Endpoint {
         }
     }
 
-    /** Finds the names of all tags, with their columns. Metrics with detail tags have to be read for that. */
-    private Map<String, String> tagColumns(Selection selection) {
+    /** Finds the names of all tags, with their columns. Points with details have to be read for that. */
+    private Map<String, String> tagColumns(Wanted selection) {
         Set<String> names = new TreeSet<>();
         for (String metric : selection.metrics()) {
             Layout layout = store.layouts().of(metric);
             Set<Long> known = new TreeSet<>();
-            store.read(
-                    metric,
-                    selection.startMs(),
-                    selection.endMs(),
-                    series -> {
-                        boolean wanted = selection.mayMatch(series, layout);
-                        if (wanted) {
-                            names.addAll(series.values().keySet());
+            var stored =
+                    new Selection(selection.startMs(), selection.endMs(), series -> selection.mayMatch(series, layout));
+            for (Bucket bucket : store.buckets(metric, selection.startMs(), selection.endMs())) {
+                store.storage().scan(Track.pointsOf(metric), stored.in(bucket)).forEach((series, chunk) -> {
+                    names.addAll(series.values().keySet());
+                    Points points = chunk.hasDetails() ? chunk.points() : null;
+                    for (int i = 0; points != null && i < points.size(); i++) {
+                        if (known.add(Tags.hashOfNames(points.detail(i)))) {
+                            Tags.forEachName(points.detail(i), names::add);
                         }
-                        return wanted && layout.hasDetail();
-                    },
-                    (series, detail, atMs, value) -> {
-                        if (known.add(Tags.hashOfNames(detail))) {
-                            Tags.forEachName(detail, names::add);
-                        }
-                        return true;
-                    });
+                    }
+                });
+            }
         }
         return names.stream().collect(Collectors.toMap(name -> name, ExportApi::column, (a, b) -> a, TreeMap::new));
     }
@@ -149,7 +149,7 @@ public final class ExportApi implements Endpoint {
         return Csv.EXPORT_COLUMNS.contains(tag) || tag.startsWith("tag") ? TAG_PREFIX + tag : tag;
     }
 
-    private void write(Selection selection, Map<String, String> columns, OutputStream out) throws IOException {
+    private void write(Wanted selection, Map<String, String> columns, OutputStream out) throws IOException {
         Writer csv = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8), 1 << 16);
         csv.write(String.join(",", Csv.EXPORT_COLUMNS));
         for (String column : columns.values()) {

@@ -1,8 +1,5 @@
 package io.slipway.pipeline.timeseries.influx;
 
-import io.slipway.pipeline.timeseries.core.Loss;
-import io.slipway.pipeline.timeseries.core.Merges;
-import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.query.PointWriter;
@@ -11,18 +8,16 @@ import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
-import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The write requests of InfluxDB 1 ({@code /write}) and 2 ({@code /api/v2/write}). Status codes are those that clients
@@ -34,6 +29,9 @@ public final class InfluxApi implements Endpoint {
     private static final String PING = "/ping";
     private static final String QUERY = "/query";
 
+    /** Clients insist on a name, so "unused" stands for none. */
+    private static final Set<String> NO_NAMES = Set.of("", "autogen", "unused");
+
     /** The paths. */
     public static final Set<String> PATHS = Set.of(V1, V2, PING, QUERY);
 
@@ -41,7 +39,7 @@ public final class InfluxApi implements Endpoint {
     private final InstantSource clock;
     private final LongAdder written;
 
-    private final AtomicInteger withoutTime = new AtomicInteger(new SecureRandom().nextInt());
+    private final AtomicLong lastArrival = new AtomicLong();
 
     /** @param written counts the stored points */
     public InfluxApi(Store store, InstantSource clock, LongAdder written) {
@@ -98,10 +96,12 @@ public final class InfluxApi implements Endpoint {
     }
 
     private Response write(Request request, byte[] body, Precision precision) throws IOException {
-        var batch = new Batch(database(request));
-        var lines = new LineProtocol(body, precision, clock.millis(), batch);
+        var writer = new PointWriter(store);
+        var lines = new LineProtocol(body, precision, database(request), this::arrival, points -> {
+            writer.write(points);
+            written.add(points.size());
+        });
         lines.parse();
-        batch.flush();
         return lines.rejected() == 0
                 ? Response.empty(204)
                 : error(
@@ -110,50 +110,18 @@ public final class InfluxApi implements Endpoint {
                         "partial write: " + String.join("; ", lines.problems()) + "; dropped=" + lines.rejected());
     }
 
-    /** In InfluxDB, a retention policy or an organization keeps points apart just as well. */
+    /** In InfluxDB, a retention policy or an organization keeps points apart just as well. Empty for none. */
     private static String database(Request request) {
-        boolean second = request.path().equals(V2);
-        String within = request.parameter(second ? "org" : "rp");
-        return request.parameter(second ? "bucket" : "db")
-                + (within.isEmpty() || within.equals("autogen") ? "" : "/" + within);
+        return (request.path().equals(V2) ? Stream.of("bucket", "org") : Stream.of("db", "rp"))
+                .map(request::parameter)
+                .filter(name -> !NO_NAMES.contains(name))
+                .collect(Collectors.joining("/"));
     }
 
-    /** Collects and writes the points of one request. */
-    private final class Batch implements LineProtocol.Reader {
-        private final PointWriter writer = new PointWriter(store);
-        private final Merges merges = store.losses().merges();
-        private final int request = merges.nextRequest();
-        private final String database;
-        private final List<Point> points = new ArrayList<>();
-        private long[] origins = new long[32];
-
-        Batch(String database) {
-            this.database = database;
-        }
-
-        @Override
-        public void point(Point point, long series, int nanos) {
-            // No line without a time repeats another.
-            long origin = Merges.origin(database, nanos < 0 ? withoutTime.incrementAndGet() : nanos);
-            merges.check(request, point, series, origin, point.value().hashCode());
-            origins = points.size() == origins.length ? Arrays.copyOf(origins, 2 * origins.length) : origins;
-            origins[points.size()] = origin;
-            points.add(point);
-            if (points.size() == PointWriter.BATCH_POINTS) {
-                flush();
-            }
-        }
-
-        @Override
-        public void text(Supplier<String> series) {
-            store.losses().add(Loss.TEXT_FIELD, 1, series);
-        }
-
-        void flush() {
-            writer.write(points, index -> origins[index]);
-            written.add(points.size());
-            points.clear();
-        }
+    /** The present millisecond as nanoseconds since 1970, or a little more, so that no two calls get the same. */
+    private long arrival() {
+        long nowNs = clock.millis() * 1_000_000;
+        return lastArrival.updateAndGet(last -> last >= nowNs && last < nowNs + 1_000_000_000 ? last + 1 : nowNs);
     }
 
     /** Each version has its own form of errors. */

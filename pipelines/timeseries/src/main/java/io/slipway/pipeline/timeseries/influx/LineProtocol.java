@@ -1,10 +1,12 @@
 package io.slipway.pipeline.timeseries.influx;
 
-import io.slipway.pipeline.timeseries.core.Merges;
+import io.slipway.pipeline.timeseries.core.Details;
 import io.slipway.pipeline.timeseries.core.Point;
-import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.core.WrongUnit;
+import io.slipway.pipeline.timeseries.query.PointWriter;
+import io.slipway.pipeline.timeseries.query.Repeats;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,14 +18,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Parses InfluxDB's line protocol: {@code cpu,host=a usage=0.5,cores=4i 1700000000000000000}. Each field with a number
  * or a boolean is a point of the metric {@code measurement.field}, or of {@code measurement} if the field is
- * {@code value}. Fields with texts are left out. Not thread-safe.
+ * {@code value}. A text is a point of that name with {@code .text}. Not thread-safe.
  *
  * @see <a href="https://docs.influxdata.com/influxdb/v2/reference/syntax/line-protocol/">the syntax</a>
  */
@@ -33,24 +35,18 @@ final class LineProtocol {
     /** As in {@code path=C:\,host=c}, where a backslash at the end of a value escapes the comma before a tag. */
     private static final Pattern SWALLOWED_TAG = Pattern.compile("\\\\,[^=\\\\]+=");
 
-    /** Gets the content of each valid line. */
-    interface Reader {
-        /**
-         * @param series see {@link Merges#hash}
-         * @param nanos those beyond the millisecond; negative if the line has no time
-         */
-        void point(Point point, long series, int nanos);
-
-        /** Gets a field that is left out, as the text of its series. */
-        void text(Supplier<String> series);
-    }
+    /** The tag with the database. InfluxDB reserves names with an underscore, so no client has it. */
+    private static final String DATABASE = "_db";
 
     /** Has a character for each byte of UTF-8, so that one umlaut does not double the size of a large body. */
     private final String text;
 
     private final Precision precision;
-    private final long nowMs;
-    private final Reader points;
+    private final String database;
+    private final LongSupplier arrivals;
+    private final Consumer<List<Point>> batches;
+    private final List<Point> points = new ArrayList<>();
+    private final Repeats repeats = new Repeats();
     private final List<String> problems = new ArrayList<>();
     private int at;
     private int line = 1;
@@ -64,18 +60,26 @@ final class LineProtocol {
     private long hashOfTags;
     private int nanos;
 
+    /** The time of lines without one, in nanoseconds; 0 before the first. */
+    private long arrivalNs;
+
     /**
-     * @param nowMs the time of lines without one
+     * @param database empty for none
+     * @param arrivals gives the present time in nanoseconds, never the same
+     * @param batches gets the points, and may not keep the list
      * @throws IOException if the body is not UTF-8
      */
-    LineProtocol(byte[] body, Precision precision, long nowMs, Reader points) throws IOException {
+    LineProtocol(
+            byte[] body, Precision precision, String database, LongSupplier arrivals, Consumer<List<Point>> batches)
+            throws IOException {
         try (var decoded = new InputStreamReader(new ByteArrayInputStream(body), StandardCharsets.UTF_8.newDecoder())) {
             decoded.transferTo(Writer.nullWriter());
         }
         this.text = new String(body, StandardCharsets.ISO_8859_1);
         this.precision = precision;
-        this.nowMs = nowMs;
-        this.points = points;
+        this.database = database;
+        this.arrivals = arrivals;
+        this.batches = batches;
     }
 
     /** The first problems, each with its line. */
@@ -83,7 +87,7 @@ final class LineProtocol {
         return problems;
     }
 
-    /** The number of lines that were left out. */
+    /** The number of lines that were left out, or have replaced another. */
     int rejected() {
         return rejected;
     }
@@ -103,17 +107,26 @@ final class LineProtocol {
                 int first = line;
                 int start = at;
                 try {
-                    line();
+                    line(first);
                 } catch (IllegalArgumentException e) {
-                    rejected++;
-                    if (problems.size() < MAX_PROBLEMS) {
-                        problems.add("line " + first + ": " + e.getMessage());
-                    }
+                    reject(first, String.valueOf(e.getMessage()));
                     at = start;
                     line = first;
                     skipLine();
                 }
             }
+            if (points.size() >= PointWriter.BATCH_POINTS) {
+                batches.accept(points);
+                points.clear();
+            }
+        }
+        batches.accept(points);
+    }
+
+    private void reject(int number, String problem) {
+        rejected++;
+        if (problems.size() < MAX_PROBLEMS) {
+            problems.add("line " + number + ": " + problem);
         }
     }
 
@@ -126,22 +139,55 @@ final class LineProtocol {
         return at >= text.length() || text.charAt(at) == '\n' || text.charAt(at) == '\r';
     }
 
-    private void line() {
+    private void line(int number) {
         if (!head.isEmpty() && text.startsWith(head, at)) {
             at += head.length();
         } else {
             readHead();
         }
         skipSpaces();
-        List<String> texts = new ArrayList<>(0);
+        Map<String, String> texts = new TreeMap<>();
         Map<String, Value> fields = fields(texts);
         skipSpaces();
-        nanos = -1;
-        long atMs = isAtEnd() ? nowMs : time();
-        List<Point> parsed = new ArrayList<>(fields.size());
-        fields.forEach((field, value) -> parsed.add(new Point(metric(field), tags, atMs, value)));
-        parsed.forEach(point -> points.point(point, Merges.hash(point.metric(), hashOfTags), nanos));
-        texts.forEach(field -> points.text(() -> new Series(metric(field), tags).text()));
+        List<Point> parsed;
+        if (isAtEnd()) {
+            arrivalNs = arrivalNs == 0 ? arrivals.getAsLong() : arrivalNs;
+            parsed = onArrival(fields, texts, arrivalNs);
+            // Such a line repeats no other, so it gets a time of its own.
+            if (parsed.stream()
+                            .filter(point -> repeats.replaces(point, hashOfTags + nanos, -number))
+                            .count()
+                    > 0) {
+                parsed = onArrival(fields, texts, arrivals.getAsLong());
+            }
+        } else {
+            parsed = points(fields, texts, time());
+            Point repeat = null;
+            for (int i = 0; i < fields.size(); i++) {
+                repeat = repeats.replaces(parsed.get(i), hashOfTags + nanos) ? parsed.get(i) : repeat;
+            }
+            if (repeat != null) {
+                reject(number, Repeats.problem(repeat));
+            }
+        }
+        points.addAll(parsed);
+    }
+
+    private List<Point> onArrival(Map<String, Value> fields, Map<String, String> texts, long atNs) {
+        nanos = Precision.NANOSECONDS.nanos(atNs);
+        return points(fields, texts, Precision.NANOSECONDS.toMs(atNs));
+    }
+
+    /** Those of the numbers come first. */
+    private List<Point> points(Map<String, Value> fields, Map<String, String> texts, long atMs) {
+        Tags all = Details.withNanos(tags, nanos);
+        List<Point> parsed = new ArrayList<>(fields.size() + texts.size());
+        fields.forEach((field, value) -> parsed.add(new Point(metric(field), all, atMs, value)));
+        texts.forEach((field, content) -> {
+            Tags own = content.isEmpty() ? all : all.merge(Tags.of(Map.of(Details.TEXT, content)));
+            parsed.add(new Point(metric(field) + ".text", own, atMs, Value.of(1)));
+        });
+        return parsed;
     }
 
     private String metric(String field) {
@@ -170,6 +216,9 @@ final class LineProtocol {
         }
         if (found.isEmpty()) {
             found.put("measurement", measurement); // each point needs a tag
+        }
+        if (!database.isEmpty() && found.put(DATABASE, database) != null) {
+            throw new IllegalArgumentException("tag " + DATABASE + " is kept for the database; give it another name");
         }
         expect(' ', "before the fields", "");
         tags = Tags.of(found);
@@ -226,17 +275,16 @@ final class LineProtocol {
         return part;
     }
 
-    /** Returns the fields that can be stored, and adds the names of the others to a list. */
-    private Map<String, Value> fields(List<String> texts) {
+    /** Returns the fields with numbers, and adds the others to {@code texts}. */
+    private Map<String, Value> fields(Map<String, String> texts) {
         Map<String, Value> fields = new TreeMap<>();
         while (true) {
             String name = name("=, ", "name of a field", "");
             expect('=', "after field ", name);
-            Value value = !isAtEnd() && text.charAt(at) == '"' ? skipText(name) : number(name);
-            if (value != null) {
-                fields.put(name, value);
+            if (!isAtEnd() && text.charAt(at) == '"') {
+                texts.put(name, quoted(name));
             } else {
-                texts.add(name);
+                fields.put(name, number(name));
             }
             if (isAtEnd() || text.charAt(at) != ',') {
                 return fields;
@@ -245,17 +293,19 @@ final class LineProtocol {
         }
     }
 
-    private @Nullable Value skipText(String field) {
+    private String quoted(String field) {
+        var content = new StringBuilder();
         for (at++; at < text.length(); at++) {
             char c = text.charAt(at);
-            if (c == '\\') {
+            if (c == '"') {
                 at++;
-            } else if (c == '\n') {
-                line++;
-            } else if (c == '"') {
-                at++;
-                return null;
+                return decoded(content.toString());
             }
+            if (c == '\\' && (text.startsWith("\"", at + 1) || text.startsWith("\\", at + 1))) {
+                c = text.charAt(++at);
+            }
+            line += c == '\n' ? 1 : 0;
+            content.append(c);
         }
         throw new IllegalArgumentException("the text of field " + field + " has no closing quote");
     }
@@ -310,7 +360,9 @@ final class LineProtocol {
         try {
             long time = Long.parseLong(token);
             nanos = precision.nanos(time);
-            return precision.toMs(time);
+            long atMs = precision.toMs(time);
+            WrongUnit.refuse(time, atMs, "set the parameter precision");
+            return atMs;
         } catch (ArithmeticException | NumberFormatException e) {
             throw new IllegalArgumentException("the timestamp " + token + " is out of range; check the precision", e);
         }

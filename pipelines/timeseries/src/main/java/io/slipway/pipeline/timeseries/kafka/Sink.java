@@ -235,7 +235,8 @@ public final class Sink {
 
     /** Offsets that Kafka has deleted unread become one dead letter, so they are a problem until it is dismissed. */
     private void moveIntoRange(OffsetOutOfRangeException problem) {
-        if (problem instanceof LogTruncationException truncated && !truncated.divergentOffsets().isEmpty()) {
+        if (problem instanceof LogTruncationException truncated
+                && !truncated.divergentOffsets().isEmpty()) {
             truncated.divergentOffsets().forEach(consumer::seek);
             return;
         }
@@ -245,7 +246,8 @@ public final class Sink {
                 if (unread < first) {
                     sendDeadLetter(
                             new Received(partition.topic(), partition.partition(), unread, clock.millis(), null),
-                            trackers.computeIfAbsent(partition, p -> new OffsetTracker()).add(1, first),
+                            trackers.computeIfAbsent(partition, p -> new OffsetTracker())
+                                    .add(1, first),
                             "Kafka has deleted the offsets " + unread + " to " + (first - 1) + " before they were"
                                     + " stored; send that data again, and raise the topic's retention");
                 }

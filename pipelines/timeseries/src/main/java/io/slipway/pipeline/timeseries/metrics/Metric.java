@@ -16,7 +16,6 @@ enum Metric {
     RETRIES("retries", "write_retries_total", "Writes to Cassandra that were repeated."),
     IN_FLIGHT("batchesInFlight", "batches_in_flight", "Writes that are under way or wait for a retry."),
     FUTURE("pointsInFuture", "future_points_total", "Stored points that were more than a day ahead."),
-    LOSSES("losses", "losses_total", "Points and fields that were accepted, but not stored as they were meant."),
     QUERIES("queries", "queries_total", "Queries of KairosDB's API."),
     REFUSED("queriesRefused", "queries_refused_total", "Queries of KairosDB's API that were refused."),
     READ("pointsRead", "points_read_total", "Points that queries of KairosDB's API have read."),
@@ -39,13 +38,8 @@ enum Metric {
     /** Its lines in Prometheus' text format; none if the status lacks it. */
     String lines(Map<String, ?> status) {
         String type = exported.endsWith("_total") ? "counter" : "gauge";
-        var lines = new StringBuilder();
-        if (status.get(field) instanceof Number value) {
-            lines.append("%s %s\n".formatted(exported, value));
-        } else if (status.get(field) instanceof Map<?, ?> byReason) {
-            byReason.forEach(
-                    (reason, value) -> lines.append("%s{reason=\"%s\"} %s\n".formatted(exported, reason, value)));
-        }
-        return lines.isEmpty() ? "" : "# HELP %1$s %2$s\n# TYPE %1$s %3$s\n%4$s".formatted(exported, help, type, lines);
+        return status.get(field) instanceof Number value
+                ? "# HELP %1$s %2$s\n# TYPE %1$s %3$s\n%1$s %4$s\n".formatted(exported, help, type, value)
+                : "";
     }
 }

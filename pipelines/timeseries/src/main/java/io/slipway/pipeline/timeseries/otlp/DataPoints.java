@@ -6,7 +6,6 @@ import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
-import io.slipway.pipeline.timeseries.core.Merges;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
@@ -27,10 +26,10 @@ record DataPoints(String name, Map<String, String> tags, boolean delta) {
     private static final long NANOS_PER_MS = 1_000_000;
 
     /**
-     * @param origin see {@link Merges#origin}
+     * @param nanos those beyond its millisecond
      * @param isEnd whether it ends its series instead of having a value
      */
-    record Sample(Point point, long origin, boolean isEnd) {}
+    record Sample(Point point, int nanos, boolean isEnd) {}
 
     List<Sample> of(NumberDataPoint point) {
         var samples = new Samples(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
@@ -124,7 +123,7 @@ record DataPoints(String name, Map<String, String> tags, boolean delta) {
         private void add(String suffix, Map<String, String> more, Value value, boolean isEnd) {
             var own = new TreeMap<>(common);
             own.putAll(more);
-            all.add(new Sample(new Point(name + suffix, Tags.of(own), atMs, value), Merges.origin("", nanos), isEnd));
+            all.add(new Sample(new Point(name + suffix, Tags.of(own), atMs, value), nanos, isEnd));
         }
     }
 }

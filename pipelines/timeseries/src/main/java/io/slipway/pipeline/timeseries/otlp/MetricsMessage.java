@@ -17,11 +17,10 @@ import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import io.opentelemetry.proto.metrics.v1.Sum;
 import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
 import io.opentelemetry.proto.resource.v1.Resource;
-import io.slipway.pipeline.timeseries.core.Loss;
-import io.slipway.pipeline.timeseries.core.Losses;
-import io.slipway.pipeline.timeseries.core.Merges;
+import io.slipway.pipeline.timeseries.core.Details;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.query.Repeats;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -40,21 +39,17 @@ final class MetricsMessage {
 
     private static final int MAX_PROBLEMS = 20;
 
-    private final BiConsumer<List<DataPoints.Sample>, List<Point>> batches;
-    private final Losses losses;
-    private final Merges merges;
-    private final int request;
+    private final BiConsumer<List<Point>, List<Point>> batches;
+    private final Repeats repeats = new Repeats();
+    private final Repeats milliseconds = new Repeats();
     private final Set<String> problems = new LinkedHashSet<>();
-    private final List<DataPoints.Sample> points = new ArrayList<>();
+    private final List<Point> points = new ArrayList<>();
     private final List<Point> ends = new ArrayList<>();
     private long rejected;
     private int read;
 
     /** @param batches gets points and the ends of series, and may not keep the lists */
-    MetricsMessage(Losses losses, BiConsumer<List<DataPoints.Sample>, List<Point>> batches) {
-        this.losses = losses;
-        merges = losses.merges();
-        request = merges.nextRequest();
+    MetricsMessage(BiConsumer<List<Point>, List<Point>> batches) {
         this.batches = batches;
     }
 
@@ -104,7 +99,7 @@ final class MetricsMessage {
             var series = new DataPoints(name, tags, delta);
             for (ByteString point : parts(data, Sum.DATA_POINTS_FIELD_NUMBER)) {
                 try {
-                    add(samples(series, kind, point));
+                    add(samples(series, kind, point), delta);
                 } catch (IllegalArgumentException e) {
                     rejected++;
                     problem(name, String.valueOf(e.getMessage()));
@@ -123,28 +118,46 @@ final class MetricsMessage {
                 problem(
                         series.name(),
                         "only count and sum of an exponential histogram are stored; use explicit buckets");
-                losses.add(Loss.HISTOGRAM, 1, series::name);
-                yield series.of(ExponentialHistogramDataPoint.parseFrom(point));
+                List<DataPoints.Sample> totals = series.of(ExponentialHistogramDataPoint.parseFrom(point));
+                rejected++;
+                yield totals;
             }
         };
     }
 
-    private void add(List<DataPoints.Sample> samples) {
+    private void add(List<DataPoints.Sample> samples, boolean delta) {
+        long before = rejected;
         for (DataPoints.Sample sample : samples) {
             Point point = sample.point();
 
             if (sample.isEnd()) {
                 ends.add(point);
             } else {
-                // No point of a message repeats another, also with an equal value: each is a part of a total.
-                long series = Merges.hash(point.metric(), Tags.hash(point.tags().text()));
-                merges.check(request, point, series, sample.origin(), read++);
-                points.add(sample);
+                points.add(placed(point, sample.nanos(), delta));
             }
         }
+        rejected = Math.min(rejected, before + 1);
         if (points.size() + ends.size() >= BATCH_POINTS) {
             flush();
         }
+    }
+
+    /**
+     * Nearly all times have nanoseconds, which cost more space than the point. So only deltas, which add up, and
+     * further points of a millisecond keep them.
+     */
+    private Point placed(Point point, int nanos, boolean delta) {
+        long tags = Tags.hash(point.tags().text());
+        boolean further = milliseconds.replaces(point, tags, ++read);
+        int kept = delta || further ? nanos : 0;
+        // No point repeats another, also with an equal value: each is a part of a total.
+        if (repeats.replaces(point, tags + nanos, read) || (further && !delta && nanos == 0)) {
+            rejected++;
+            problem(point.metric(), Repeats.problem(point));
+        }
+        return kept == 0
+                ? point
+                : new Point(point.metric(), Details.withNanos(point.tags(), kept), point.atMs(), point.value());
     }
 
     private void flush() {

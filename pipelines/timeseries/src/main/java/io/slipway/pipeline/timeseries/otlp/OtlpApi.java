@@ -45,12 +45,10 @@ public record OtlpApi(Store store, LongAdder written) implements Endpoint {
                                     + "; choose the protocol http/protobuf"));
         }
         var writer = new PointWriter(store);
-        var message = new MetricsMessage(store.losses(), (samples, ends) -> {
+        var message = new MetricsMessage((points, ends) -> {
             writer.writeEnds(ends);
-            writer.write(
-                    samples.stream().map(DataPoints.Sample::point).toList(),
-                    index -> samples.get(index).origin());
-            written.add(samples.size());
+            writer.write(points);
+            written.add(points.size());
         });
         try {
             ExportMetricsServiceResponse answer = message.read(request.unpackedBody());

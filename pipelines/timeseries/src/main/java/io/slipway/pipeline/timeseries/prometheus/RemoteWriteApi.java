@@ -59,7 +59,7 @@ public final class RemoteWriteApi implements Endpoint {
         var writer = new PointWriter(store);
         List<Point> batch = new ArrayList<>();
         List<Point> ends = new ArrayList<>();
-        var content = new WriteMessage(store.losses(), (points, ended) -> {
+        var content = new WriteMessage((points, ended) -> {
             batch.addAll(points);
             ends.addAll(ended);
             if (batch.size() + ends.size() >= PointWriter.BATCH_POINTS) {

@@ -2,8 +2,6 @@ package io.slipway.pipeline.timeseries.prometheus;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
-import io.slipway.pipeline.timeseries.core.Loss;
-import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
@@ -35,12 +33,10 @@ final class WriteMessage {
     private record Sample(double value, long atMs) {}
 
     private final BiConsumer<List<Point>, List<Point>> points;
-    private final Losses losses;
     private final List<String> problems = new ArrayList<>();
 
     /** @param points gets the points and the ends of each series, those of a long one in parts */
-    WriteMessage(Losses losses, BiConsumer<List<Point>, List<Point>> points) {
-        this.losses = losses;
+    WriteMessage(BiConsumer<List<Point>, List<Point>> points) {
         this.points = points;
     }
 
@@ -82,7 +78,9 @@ final class WriteMessage {
             }
             in.popLimit(before);
         }
-        losses.add(Loss.HISTOGRAM, histograms, () -> labels.getOrDefault(NAME, "one without a name"));
+        if (histograms > 0 && problems.size() < MAX_PROBLEMS) {
+            problems.add("metric " + labels.get(NAME) + ": native histograms cannot be stored; send classic ones");
+        }
         add(labels, samples);
     }
 

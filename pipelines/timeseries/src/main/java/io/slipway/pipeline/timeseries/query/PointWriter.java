@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.IntToLongFunction;
 
 /** Writes the points of one request. Not thread-safe. */
 public final class PointWriter {
@@ -36,17 +35,12 @@ public final class PointWriter {
      * @throws StoreException if some points could not be stored; others may have been
      */
     public void write(List<Point> points) {
-        write(points, index -> 0, store::write);
-    }
-
-    /** As {@link #write(List)}, with the {@link Merges#origin} for each index. */
-    public void write(List<Point> points, IntToLongFunction origins) {
-        write(points, origins, store::write);
+        write(points, store::write);
     }
 
     /** As {@link #write}, for {@link Store#writeEnds}. */
     public void writeEnds(List<Point> ends) {
-        write(ends, index -> 0, store::writeEnds);
+        write(ends, store::writeEnds);
     }
 
     /** Removes the points that those written so far correct. Reads all points of their buckets. */
@@ -55,14 +49,13 @@ public final class PointWriter {
         uncorrected.clear();
     }
 
-    private void write(
-            List<Point> points, IntToLongFunction origins, Function<List<StoredPoint>, CompletionStage<Void>> to) {
+    private void write(List<Point> points, Function<List<StoredPoint>, CompletionStage<Void>> to) {
         if (!points.isEmpty()) {
-            StoreException.await(to.apply(withKeys(points, origins)));
+            StoreException.await(to.apply(withKeys(points)));
         }
     }
 
-    private List<StoredPoint> withKeys(List<Point> points, IntToLongFunction origins) {
+    private List<StoredPoint> withKeys(List<Point> points) {
         Layouts layouts = store.layouts();
         List<StoredPoint> stored = new ArrayList<>(points.size());
         Tags lastTags = Tags.NONE;
@@ -78,8 +71,7 @@ public final class PointWriter {
                         .computeIfAbsent(point.metric(), metric -> new HashSet<>())
                         .add(placed.bucket());
             }
-            long origin = origins.applyAsLong(stored.size());
-            stored.add(origin == 0 ? placed : placed.withOrigin(origin));
+            stored.add(placed);
         }
         return stored;
     }

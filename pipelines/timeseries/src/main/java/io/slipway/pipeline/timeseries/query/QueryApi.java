@@ -13,13 +13,10 @@ import io.slipway.pipeline.timeseries.aggregation.History;
 import io.slipway.pipeline.timeseries.aggregation.MetricQuery;
 import io.slipway.pipeline.timeseries.aggregation.MetricResult;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
-import io.slipway.pipeline.timeseries.core.Merges;
-import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
-import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.serving.Endpoint;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.serving.Request;
@@ -164,16 +161,9 @@ public final class QueryApi implements Endpoint {
 
     private Response write(Request request) {
         var writer = new PointWriter(store);
-        Merges merges = store.losses().merges();
-        int number = merges.nextRequest();
         List<String> problems = read(
                 request,
                 body -> WriteRequest.read(body, points -> {
-                    for (Point point : points) {
-                        long series = Merges.hash(
-                                point.metric(), Tags.hash(point.tags().text()));
-                        merges.check(number, point, series, 0, point.value().hashCode());
-                    }
                     writer.write(points);
                     pointsWritten.add(points.size());
                 }));

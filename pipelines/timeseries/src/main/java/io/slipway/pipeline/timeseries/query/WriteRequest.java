@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.core.WrongUnit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ final class WriteRequest {
 
     private final Consumer<List<Point>> batches;
     private final List<String> problems = new ArrayList<>();
+    private final Repeats repeats = new Repeats();
     private List<Point> points = new ArrayList<>();
     private long problemCount;
 
@@ -158,7 +160,11 @@ final class WriteRequest {
             return;
         }
         try {
-            points.add(new Point(name, tags, milliseconds(timestamp), number(value)));
+            var point = new Point(name, tags, WrongUnit.checked(milliseconds(timestamp)), number(value));
+            points.add(point);
+            if (repeats.replaces(point, Tags.hash(tags.text()))) {
+                problem(context + ": " + Repeats.problem(point));
+            }
         } catch (IllegalArgumentException e) {
             problem(context + ": " + e.getMessage());
         }

@@ -7,8 +7,6 @@ import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Deletion;
-import io.slipway.pipeline.timeseries.core.Loss;
-import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
@@ -18,6 +16,7 @@ import io.slipway.pipeline.timeseries.core.Summary;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.query.PointWriter;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -43,9 +43,18 @@ public final class Expiry {
 
     private final Store store;
     private final SharedRetention rules;
+    private final Consumer<String> problems;
+    private long late;
+    private String example = "";
 
-    /** @param store the points */
+    /** For rules whose late points nobody is told about, as in a {@link #preview}. */
     public Expiry(Store store, SharedRetention rules) {
+        this(store, rules, problem -> {});
+    }
+
+    /** @param problems is told of the late points that a run has removed, also if it then fails */
+    public Expiry(Store store, SharedRetention rules, Consumer<String> problems) {
+        this.problems = problems;
         this.store = store;
         this.rules = rules;
     }
@@ -56,6 +65,20 @@ public final class Expiry {
      * @return the number of roll-ups that were written
      */
     public long run(long nowMs) {
+        late = 0;
+        try {
+            return expireAll(nowMs);
+        } finally {
+            if (late > 0) {
+                problems.accept(late
+                        + " late points were removed, because their roll-ups may already count them, such as "
+                        + example + ". If they are new, send all points of these intervals again, and raise the age in"
+                        + " retention.rules");
+            }
+        }
+    }
+
+    private long expireAll(long nowMs) {
         long written = 0;
         List<String> metrics = store.metricNames();
         for (String metric : metrics) {
@@ -150,8 +173,11 @@ public final class Expiry {
     }
 
     private void count(String metric, String series, long lost, LongSupplier atMs) {
-        store.losses()
-                .add(Loss.LATE_IN_ROLL_UP, lost, () -> Losses.example(metric + "{" + series + "}", atMs.getAsLong()));
+        if (lost > 0) {
+            late += lost;
+            example = (metric + "{" + series + "}").replaceAll("[\\p{Cc}\\p{Cf}]", "?") + " at "
+                    + Instant.ofEpochMilli(atMs.getAsLong());
+        }
     }
 
     /** Leaves out the points of roll-ups that queries do not read, such as those whose averages have expired. */

@@ -28,7 +28,9 @@ public final class MessageMapper {
      * @throws TableException if an option is missing
      */
     public MessageMapper(Options options, String topic) {
-        Mapping mapping = mapping(options, Tags.of(Map.of("topic", topic)));
+        // Nobody can be asked whether two messages of one millisecond may merge.
+        Options exact = options.text(Options.PRECISION) == null ? options.with(Options.PRECISION, "ns") : options;
+        Mapping mapping = mapping(exact, Tags.of(Map.of("topic", topic)));
         columns = mapping.columns();
         rows = new RowMapper(mapping);
     }

@@ -53,6 +53,7 @@ public final class Options {
     static final String TAG_FORMATS = "tag-formats";
     static final String DUPLICATES = "duplicates";
     static final String INVALID_ROWS = "invalid-rows";
+    static final String PRECISION = "precision";
 
     static final String ANSI = "windows-1252";
 
@@ -82,7 +83,8 @@ public final class Options {
             REQUIRED_TAGS,
             TAG_FORMATS,
             DUPLICATES,
-            INVALID_ROWS);
+            INVALID_ROWS,
+            PRECISION);
 
     private static final String VALUE_PART = "'([^']*)'|\"([^\"]*)\"|\\\\?([^\\s'\"])";
     private static final Pattern PART = Pattern.compile(VALUE_PART);
@@ -104,6 +106,7 @@ public final class Options {
     final boolean movesSkippedHour;
     final boolean acceptsDuplicates;
     final boolean skipsInvalidRows;
+    final boolean keepsNanos;
     final CellRules cells;
 
     /**
@@ -124,6 +127,7 @@ public final class Options {
         movesSkippedHour = choice(SKIPPED_HOUR, List.of("later"), word -> word) != null;
         acceptsDuplicates = choice(DUPLICATES, List.of("last"), word -> word) != null;
         skipsInvalidRows = choice(INVALID_ROWS, List.of("skip"), word -> word) != null;
+        keepsNanos = "ns".equals(choice(PRECISION, List.of("ms", "ns"), word -> word));
         Map<String, String> formats = parse(
                 TAG_FORMATS, text -> CellRules.checked(pairs(TAG_FORMATS, text).values()));
         cells = new CellRules(names(MISSING), names(REQUIRED_TAGS), formats == null ? Map.of() : Map.copyOf(formats));

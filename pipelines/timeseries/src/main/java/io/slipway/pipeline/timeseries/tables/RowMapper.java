@@ -1,8 +1,11 @@
 package io.slipway.pipeline.timeseries.tables;
 
+import io.slipway.pipeline.timeseries.core.Details;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.core.WrongUnit;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -46,6 +49,7 @@ final class RowMapper {
     private int[] tags = {};
 
     private int metric = -1;
+    private boolean dropsNanos;
 
     RowMapper(Mapping mapping) {
         this.mapping = mapping;
@@ -82,7 +86,11 @@ final class RowMapper {
                                         : ""));
             }
             if (points.isEmpty()) {
-                atMs = time(row, all).toEpochMilli();
+                Instant at = time(row, all);
+                atMs = at.toEpochMilli();
+                int nanos = at.getNano() % 1_000_000;
+                dropsNanos |= nanos > 0 && !mapping.given().keepsNanos;
+                all = Details.withNanos(all, mapping.given().keepsNanos ? nanos : 0);
             }
             points.add(new Point(metric(row, i), all, atMs, number));
         }
@@ -90,6 +98,11 @@ final class RowMapper {
             throw new LeftOutException("the row has no value in " + Options.list(mapping.values()));
         }
         return points;
+    }
+
+    /** Whether a time so far had a part of a millisecond that its points lack. */
+    boolean dropsNanos() {
+        return dropsNanos;
     }
 
     private @Nullable Value number(String text) {
@@ -147,6 +160,9 @@ final class RowMapper {
         if (moment == null) {
             throw new IllegalArgumentException(Options.list(mapping.time()) + " is '" + excerpt(text)
                     + "', expected a time in the format " + mapping.timeFormat().name());
+        }
+        if (mapping.timeFormat().isEpoch()) {
+            WrongUnit.refuse(new BigDecimal(text).longValue(), moment.roughly().toEpochMilli(), "correct time-format");
         }
         LocalDateTime local = moment.local();
         if (local == null) {

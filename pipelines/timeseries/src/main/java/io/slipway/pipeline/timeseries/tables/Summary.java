@@ -33,6 +33,7 @@ public final class Summary {
     private long invalid;
     private String firstInvalid = "";
     private boolean guessedEncoding;
+    private boolean droppedNanos;
     private Collisions.Count collisions = new Collisions.Count(0, 0);
     private long future;
     private long before1973;
@@ -59,9 +60,14 @@ public final class Summary {
         }
     }
 
-    synchronized void finish(Collisions.Count count, boolean encodingGuessed) {
+    synchronized void finish(Collisions.Count count, boolean encodingGuessed, boolean nanosDropped) {
+        droppedNanos = nanosDropped;
         collisions = count;
         guessedEncoding = encodingGuessed;
+    }
+
+    synchronized boolean droppedNanos() {
+        return droppedNanos;
     }
 
     synchronized boolean guessedEncoding() {

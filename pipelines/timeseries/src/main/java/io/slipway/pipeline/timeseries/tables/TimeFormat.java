@@ -60,7 +60,10 @@ record TimeFormat(String name, List<Function<String, @Nullable Moment>> readers)
      * @param local the time without a zone, if {@code instant} is null
      * @param abbreviation of a zone, if it does not tell the offset
      */
-    record Moment(@Nullable Instant instant, @Nullable LocalDateTime local, @Nullable String abbreviation) {
+    record Moment(
+            @Nullable Instant instant,
+            @Nullable LocalDateTime local,
+            @Nullable String abbreviation) {
         Moment(@Nullable Instant instant, @Nullable LocalDateTime local) {
             this(instant, local, null);
         }
@@ -135,7 +138,8 @@ record TimeFormat(String name, List<Function<String, @Nullable Moment>> readers)
 
     private static @Nullable Moment moment(TemporalAccessor time, String text) {
         ZoneId zone = time.query(TemporalQueries.zone());
-        String abbreviation = zone == null || time.query(TemporalQueries.offset()) != null ? null : ZoneAbbreviations.in(text, zone);
+        String abbreviation =
+                zone == null || time.query(TemporalQueries.offset()) != null ? null : ZoneAbbreviations.in(text, zone);
         if (abbreviation == null && time.isSupported(ChronoField.INSTANT_SECONDS)) {
             return new Moment(Instant.from(time), null);
         }
@@ -180,8 +184,12 @@ record TimeFormat(String name, List<Function<String, @Nullable Moment>> readers)
     }
 
     private static @Nullable Moment epoch(String text, int digits) {
-        BigDecimal ms = new BigDecimal(text).movePointRight(3 - digits).setScale(0, RoundingMode.FLOOR);
-        return ms.precision() > 18 ? null : new Moment(Instant.ofEpochMilli(ms.longValueExact()), null);
+        BigDecimal exact = new BigDecimal(text).movePointRight(3 - digits);
+        BigDecimal ms = exact.setScale(0, RoundingMode.FLOOR);
+        long nanos = exact.subtract(ms).movePointRight(6).longValue();
+        return ms.precision() > 18
+                ? null
+                : new Moment(Instant.ofEpochMilli(ms.longValueExact()).plusNanos(nanos), null);
     }
 
     private static DateTimeFormatter iso() {

@@ -95,6 +95,10 @@ public final class Understanding {
             return null;
         }
         String problem = lost + " points would replace one of another row with the same time and tags; ";
+        if (summary.droppedNanos() && known.given().text(Options.PRECISION) == null) {
+            return new Question(
+                    Options.PRECISION, problem + "keep the parts of a millisecond (ns)?", List.of("ns", "ms"));
+        }
         List<String> choices = known.given().text(Options.TAGS) == null ? furtherTags(known) : List.of();
         return choices.isEmpty()
                 ? new Question(Options.DUPLICATES, problem + "is the last row the right one?", List.of("last"))

@@ -165,7 +165,7 @@ public record UserFile(Path path, String name, AtomicLong bytesRead) {
                 collisions.add(row, mapping.values().contains(Mapping.EVENTS), converted);
                 points.accept(converted);
             }
-            summary.finish(collisions.count(), table.guessesEncoding());
+            summary.finish(collisions.count(), table.guessesEncoding(), mapper.dropsNanos());
             return table.remarks();
         }
     }

@@ -37,11 +37,17 @@ final class ZoneAbbreviations {
                 .results()
                 .map(MatchResult::group)
                 .toList();
-        if (words.isEmpty() || words.contains("UTC") || words.contains("GMT") || (zone.getId().contains("/") && text.contains(zone.getId()))) {
+        if (words.isEmpty()
+                || words.contains("UTC")
+                || words.contains("GMT")
+                || (zone.getId().contains("/") && text.contains(zone.getId()))) {
             return null;
         }
         String last = words.get(words.size() - 1);
-        return words.stream().filter(OFFSETS::containsKey).findFirst().orElse(zone.getRules().isFixedOffset() ? null : last);
+        return words.stream()
+                .filter(OFFSETS::containsKey)
+                .findFirst()
+                .orElse(zone.getRules().isFixedOffset() ? null : last);
     }
 
     /** Null if it has several meanings, or none that is known. */
@@ -63,8 +69,10 @@ final class ZoneAbbreviations {
         if (zone != null) {
             Instant roughly = local.toInstant(ZoneOffset.UTC);
             int summer = abbreviation.endsWith("DT") ? 3600 : 0;
-            ZoneOffset named = ZoneOffset.ofTotalSeconds(zone.getRules().getStandardOffset(roughly).getTotalSeconds() + summer);
-            for (ZoneOffset offset : Stream.concat(Stream.of(named), zone.getRules().getValidOffsets(local).stream()).toList()) {
+            ZoneOffset named = ZoneOffset.ofTotalSeconds(
+                    zone.getRules().getStandardOffset(roughly).getTotalSeconds() + summer);
+            for (ZoneOffset offset : Stream.concat(Stream.of(named), zone.getRules().getValidOffsets(local).stream())
+                    .toList()) {
                 if (meanings.contains(offset)) {
                     return offset;
                 }

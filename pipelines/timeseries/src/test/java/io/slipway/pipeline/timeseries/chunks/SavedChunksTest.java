@@ -58,8 +58,8 @@ class SavedChunksTest {
 
         SharedEntries.read(entries.get(0), new SharedEntries.Reader() {
             @Override
-            public void point(Track track, String series, long atMs, Value value, long origin) {
-                read.add(track.metric() + " " + track.ends() + " " + series + " " + atMs + " " + value + " " + origin);
+            public void point(Track track, String series, long atMs, Value value) {
+                read.add(track.metric() + " " + track.ends() + " " + series + " " + atMs + " " + value);
             }
 
             @Override
@@ -70,9 +70,9 @@ class SavedChunksTest {
 
         assertThat(read)
                 .containsExactly(
-                        "wärme false site=Süd 5 9223372036854775807 0",
-                        "wärme false site=Nord -5 0.30000000000000004 -3",
-                        "wärme true site=Süd 6 0 0",
+                        "wärme false site=Süd 5 9223372036854775807",
+                        "wärme false site=Nord -5 0.30000000000000004",
+                        "wärme true site=Süd 6 0",
                         "n".repeat(100) + " true");
         assertThat(SharedEntries.readCheckpoint(entries.get(1)))
                 .isEqualTo(Map.of(new Place(Track.endsOf("wärme"), Bucket.of(-5)), new Versions(7, 9)));

@@ -50,7 +50,7 @@ class StoredPointReaderTest {
                 taken++;
                 assertThat(placed).as("seed %d, %s", seed, point).isEqualTo(StoredPoint.of(point, Layouts.DEFAULTS));
             } else {
-                assertThat(odd || !isPlain(point))
+                assertThat(odd || !isPlain(point) || WrongUnit.isLikely(point.atMs(), point.atMs()))
                         .as("seed %d, %s", seed, point)
                         .isTrue();
             }

@@ -77,6 +77,7 @@ class ExportApiTest {
                 point("=m", 3, Value.of(-3), Map.of("@a", "'=1", "b", "'-5", "c", "-5", "d", "x;+1\n\t=2", "e", "'x")),
                 point("m", 0, Value.of(1e300), Map.of("time", "2024-01-31", "value", "7", "metric", "m", "tag.x", "1")),
                 point("m", 1, Value.of(Long.MIN_VALUE), Map.of("a b", " spaces ", "c,d", "\"quoted\"", "tags.y", "2")),
+                point("m", 7, Value.of(1), Map.of("t", "a", "_nanos", "000007", "_text", "1 day, 0:01")),
                 point("m", 2, Value.of(0.1 + 0.2), Map.of("é", "日本\r\n", "x", "=1+1", "tag", "t")),
                 point("m", 253_402_300_799_999L, Value.of(-1e-300), Map.of("port", "8080", "at", "1700000000000")),
                 point("metric, \"two\"", 1_700_000_000_123L, Value.of(3), Map.of("none", "null", "nan", "NaN")));

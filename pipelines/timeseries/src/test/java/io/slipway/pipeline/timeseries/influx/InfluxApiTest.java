@@ -2,24 +2,18 @@ package io.slipway.pipeline.timeseries.influx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.pipeline.timeseries.chunks.StorageFormat;
-import io.slipway.pipeline.timeseries.chunks.Upkeep;
 import io.slipway.pipeline.timeseries.core.Layouts;
-import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
-import io.slipway.pipeline.timeseries.testing.MemoryTables;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -62,15 +56,10 @@ class InfluxApiTest {
                     Long.MIN_VALUE / 2,
                     Long.MAX_VALUE / 2,
                     tags -> true,
-                    (series, detail, atMs, value) -> points.add(metric + "{" + series + "} " + atMs + " " + value));
+                    (series, detail, atMs, value) ->
+                            points.add(metric + "{" + series + "}" + detail + " " + atMs + " " + value));
         }
         return points;
-    }
-
-    private List<String> problems() {
-        List<String> problems = new ArrayList<>();
-        store.losses().report((loss, problem) -> problems.add(problem));
-        return problems;
     }
 
     private void post(String path, Map<String, String> parameters, String lines) {
@@ -79,86 +68,81 @@ class InfluxApiTest {
     }
 
     @Test
-    void countsThePointsThatReplaceOthersWithinAMillisecond() {
+    void keepsPointsWithinAMillisecondAlsoAfterARetry() {
         long startNs = NOW.toEpochMilli() * 1_000_000;
-        post(
-                "/write",
-                Map.of(),
-                IntStream.range(0, 1000)
-                        .mapToObj(i -> "shake,axis=x value=" + i + " " + (startNs + i * 100_000L))
-                        .collect(Collectors.joining("\n")));
+        String lines = IntStream.range(0, 1000)
+                .mapToObj(i -> "shake,axis=x value=" + i + " " + (startNs + i * 100_000L))
+                .collect(Collectors.joining("\n"));
 
-        assertThat(points()).hasSize(100);
-        assertThat(problems())
-                .singleElement()
-                .asString()
-                .startsWith("900 points have replaced others")
-                .contains("shake{axis=x} at 2026-01-31T00:00:00Z", "a tag that tells them apart");
-        assertThat(problems()).as("it is reported once").isEmpty();
+        post("/write", Map.of(), lines);
+        store.compact();
+        post("/write", Map.of(), lines);
+        post("/write", Map.of(), "shake,axis=x value=-1 " + (startNs + 7));
 
-        post("/write", Map.of(), "hit,a=1,b=2 value=1");
-        post("/write", Map.of(), "hit,b=2,a=1 value=1");
-        assertThat(problems()).singleElement().asString().startsWith("901 points");
+        assertThat(points())
+                .hasSize(1001)
+                .contains("shake{axis=x} 1769817600000 0", "shake{axis=x}_nanos=000007 1769817600000 -1");
     }
 
     @Test
-    void countsOtherValuesInOneRequestAndOtherPoliciesOfADatabase() {
-        post("/write", Map.of("db", "p"), "x,h=a a=1 60000000000\nx,h=a a=1 60000000000\nx.a,h=a value=2 60000000000");
-        post("/write", Map.of("db", "p", "rp", "autogen"), "x,h=a a=1 120000000000");
-        post("/write", Map.of("db", "p", "rp", "week"), "x,h=a a=1 180000000000");
+    void keepsEachLineWithoutATime() {
+        post("/write", Map.of(), "hit,a=1 value=1\nother,a=1 value=1");
+        assertThat(points()).containsExactly("hit{a=1} 1769817600000 1", "other{a=1} 1769817600000 1");
 
-        assertThat(store.losses().counts())
-                .containsEntry("same-millisecond", 1L)
-                .containsEntry("several-databases", 1L);
+        post("/write", Map.of(), "hit,a=1 value=1\nhit,a=1 value=1\nhit,a=1 value=1");
+
+        assertThat(points()).hasSize(5);
     }
 
     @Test
-    void theUpkeepFindsWhatMergesBetweenInstances() {
-        var tables = new MemoryTables(StorageFormat.SHARED_LOG);
-        var found = new Losses();
-        Upkeep upkeep = MemoryStore.chunksOn(tables).upkeep(Duration.ofHours(1), Duration.ofHours(1));
-        upkeep.findMerges(found);
-        for (int instance = 1; instance <= 2; instance++) {
-            var own = new InfluxApi(new MemoryStore(MemoryStore.chunksOn(tables)), () -> NOW, written);
-            Map.of(
-                            "db" + instance,
-                            "shared,h=a value=1 60000000000",
-                            "one",
-                            "close,h=a value=1 6000000000" + instance,
-                            "",
-                            "corrected,h=a value=" + instance + " 60000000007")
-                    .forEach((database, line) -> own.respond(new Request(
-                            "POST", "/write", Map.of("db", database), line.getBytes(StandardCharsets.UTF_8))));
-        }
+    void reportsAValueThatReplacesAnotherOfItsRequest() throws IOException {
+        String others = IntStream.range(0, 30_000)
+                .mapToObj(i -> "y,h=a b=1 " + i + "\n")
+                .collect(Collectors.joining());
 
-        upkeep.run();
-
-        assertThat(found.counts()).containsEntry("same-millisecond", 1L).containsEntry("several-databases", 1L);
+        assertThat(write("x,h=a a=1 60\nx,h=a a=1 60\n" + others + "x.a,h=a value=2 60"))
+                .contains("400 ", "line 30003: x.a{h=a} at 1970-01-01T00:01:00Z replaces another value", "dropped=1");
+        assertThat(write("x,h=a a=3 60")).as("a later request corrects").isEqualTo("204 ");
     }
 
     @Test
-    void repetitionsCorrectionsAndOtherSeriesAreNoLoss() {
-        for (String value : List.of("1", "1", "2")) {
-            post("/write", Map.of("db", "prod"), "cpu,host=a idle=" + value + ",user=3 1769817600000000001");
-            post("/write", Map.of("db", "test"), "cpu,host=b idle=" + value + " 1769817600000000002");
-        }
-        post("/write", Map.of("precision", "s"), "rain,site=a value=1 86400");
+    void keepsDatabasesApart() {
+        String line = "cpu,db=own idle=1 60000000000";
+        post("/write", Map.of("db", "prod", "rp", "autogen"), line);
+        post("/write", Map.of("db", "prod", "rp", "week"), line);
+        post("/api/v2/write", Map.of("bucket", "staging", "org", "shop"), line);
+        post("/api/v2/write", Map.of("bucket", "unused", "org", "unused"), line);
 
-        assertThat(problems()).isEmpty();
+        assertThat(points())
+                .containsExactlyInAnyOrder(
+                        "cpu.idle{_db=prod,db=own} 60000 1",
+                        "cpu.idle{_db=prod/week,db=own} 60000 1",
+                        "cpu.idle{_db=staging/shop,db=own} 60000 1",
+                        "cpu.idle{db=own} 60000 1");
     }
 
     @Test
-    void reportsSharedSeriesTextsAndWrongUnits() {
-        post("/write", Map.of("db", "prod"), "cpu,host=a idle=1 1769817600000000000");
-        post("/api/v2/write", Map.of("bucket", "staging"), "cpu,host=a idle=2 1769817601000000000");
-        post("/write", Map.of(), "door,site=\u001b[2J state=\"secret\"");
-        post("/write", Map.of(), "power,site=a value=1 1769817600");
+    void keepsTheTextsOfTelegrafInOneSeries() throws IOException {
+        assertThat(write("""
+                system,host=a load1=0.5,n_cpus=2i 60
+                system,host=a uptime=86460i 60
+                system,host=a uptime_format="1 day,  0:01" 60
+                system,host=a uptime_format="" 120
+                """)).isEqualTo("204 ");
 
-        assertThat(problems())
-                .satisfiesExactly(
-                        one -> assertThat(one).contains("cpu.idle{host=a}", "several-databases"),
-                        one -> assertThat(one).contains("door.state{site=?[2J}").doesNotContain("secret"),
-                        one -> assertThat(one).contains("power{site=a} at 1970-01-01T00:00:01.769Z", "precision"));
+        assertThat(points())
+                .hasSize(5)
+                .contains(
+                        "system.uptime_format.text{host=a}_text=1 day\\,  0:01 60000 1",
+                        "system.uptime_format.text{host=a} 120000 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 1769817600", "ns, 1769817600000", "ns, 1769817600000000", "us, 1769817600000", "ms, 1769817600"})
+    void refusesTimesInAnotherUnit(String precision, String time) throws IOException {
+        assertThat(text(write(api, "/write", precision, ("m,t=1 v=1 " + time).getBytes(StandardCharsets.UTF_8))))
+                .contains("400 ", "the timestamp " + time + " is 1970-", "set the parameter precision");
+        assertThat(points()).isEmpty();
     }
 
     @Test
@@ -186,10 +170,11 @@ class InfluxApiTest {
                 .containsExactly(
                         "alone{measurement=alone} " + NOW.toEpochMilli() + " 1.8446744073709552E19",
                         "cpu.cores{dc=x\\,y\\=z,host=a b} 100000 4",
+                        "cpu.text.text{dc=x\\,y\\=z,host=a b}_text=a\\, \"b\" \nc\\=1 100000 1",
                         "cpu.up{dc=x\\,y\\=z,host=a b} 100000 1",
                         "cpu.usage{dc=x\\,y\\=z,host=a b} 100000 0.5",
                         "power{host=a} 200000 -1500");
-        assertThat(written.sum()).isEqualTo(5);
+        assertThat(written.sum()).isEqualTo(6);
     }
 
     @Test
@@ -201,21 +186,21 @@ class InfluxApiTest {
                 .startsWith("400 {\"error\":\"partial write: line 2: field v is 'one', expected a number")
                 .contains("line 5: expected '=' after tag t, found ' '")
                 .contains("line 6: the timestamp is 'soon', expected a whole number; dropped=3");
-        assertThat(points()).hasSize(2);
+        assertThat(points()).hasSize(3);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "'', 1700000000123456789",
-        "ns, 1700000000123456789",
-        "us, 1700000000123456",
-        "u, 1700000000123456",
-        "ms, 1700000000123"
+        "'', 1700000000123456789, _nanos=456789",
+        "ns, 1700000000123456789, _nanos=456789",
+        "us, 1700000000123456, _nanos=456000",
+        "u, 1700000000123456, _nanos=456000",
+        "ms, 1700000000123, ''"
     })
-    void convertsTimes(String precision, String time) {
+    void convertsTimes(String precision, String time, String detail) {
         write(api, "/api/v2/write", precision, ("m,t=1 v=1 " + time).getBytes(StandardCharsets.UTF_8));
 
-        assertThat(points()).containsExactly("m.v{t=1} 1700000000123 1");
+        assertThat(points()).containsExactly("m.v{t=1}" + detail + " 1700000000123 1");
     }
 
     @Test
@@ -237,9 +222,6 @@ class InfluxApiTest {
                 Store.class.getClassLoader(), new Class<?>[] {Store.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("layouts")) {
                         return Layouts.DEFAULTS;
-                    }
-                    if (method.getName().equals("losses")) {
-                        return new Losses();
                     }
                     assertThat(((List<?>) arguments[0]).get(0)).isInstanceOf(StoredPoint.class);
                     return CompletableFuture.failedFuture(

@@ -98,7 +98,10 @@ class FilesApiTest {
         assertThat(asking.path("state").asText()).isEqualTo("asking");
         assertThat(asking.path("questions").path(0).path("option").asText()).isEqualTo("zone");
 
-        assertThat(run(file, "load", Map.of("zone", "UTC")).at("/questions/0/option").asText()).isEqualTo("invalid-rows");
+        assertThat(run(file, "load", Map.of("zone", "UTC"))
+                        .at("/questions/0/option")
+                        .asText())
+                .isEqualTo("invalid-rows");
 
         JsonNode checked = run(file, "check", ANSWERS);
         assertThat(checked.path("state").asText()).isEqualTo("checked");
@@ -111,8 +114,7 @@ class FilesApiTest {
                 .isEqualTo(3);
         assertThat(stored()).isZero();
 
-        assertThat(run(file, "load", ANSWERS).path("state").asText())
-                .isEqualTo("loaded");
+        assertThat(run(file, "load", ANSWERS).path("state").asText()).isEqualTo("loaded");
         assertThat(stored()).isEqualTo(4);
     }
 
@@ -184,9 +186,7 @@ class FilesApiTest {
         store.add("power", Instant.parse("2024-03-25T15:30:00Z").toEpochMilli(), Map.of("site", "b"));
         run(upload(CONTENT), "load", ANSWERS);
 
-        assertThat(run(upload(CONTENT), "unload", ANSWERS)
-                        .path("deleted")
-                        .asInt())
+        assertThat(run(upload(CONTENT), "unload", ANSWERS).path("deleted").asInt())
                 .isEqualTo(4);
 
         assertThat(stored()).isOne();

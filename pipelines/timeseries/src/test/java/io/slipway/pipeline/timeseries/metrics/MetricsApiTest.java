@@ -2,8 +2,6 @@ package io.slipway.pipeline.timeseries.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.pipeline.timeseries.core.Loss;
-import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.testing.Checkout;
@@ -41,25 +39,6 @@ class MetricsApiTest {
             assertThat(get("/metrics")).hasLineCount(3).endsWith("counter\ntimeseries_dead_letters_total 50\n");
             assertThat(get("/status")).doesNotContain("salaries");
             assertThat(get("/dead-letters")).contains("unknown path");
-        }
-    }
-
-    @Test
-    void lossesHaveALineForEachReason() {
-        var losses = new Losses();
-        losses.add(Loss.TEXT_FIELD, 3, () -> "door.state");
-
-        assertThat(Metric.LOSSES.lines(Map.of("losses", losses.counts())))
-                .hasLineCount(2 + Loss.values().length)
-                .contains("timeseries_losses_total{reason=\"text-field\"} 3\n");
-    }
-
-    @Test
-    void everyReasonIsDocumentedAndCanBeIgnored() throws IOException {
-        for (String file :
-                List.of("docs/reference/timeseries.md", "universe-packages/packages/T/timeseries/3/config.json")) {
-            assertThat(Files.readString(Checkout.path(file)))
-                    .contains(new Losses().counts().keySet());
         }
     }
 

@@ -102,22 +102,39 @@ class OtlpApiTest {
     }
 
     @Test
-    void keepsVersionsOfALibraryApartAndCountsWhatStillMerges() throws IOException {
+    void keepsVersionsOfALibraryApartAndRejectsWhatStillMerges() throws IOException {
         String sum = """
                 scope {name: "lib" version: "%s"} metrics {name: "sent" sum {
                   data_points {time_unix_nano: 60000000000 as_int: 3 attributes {key: "code" value {int_value: 200}}}
                   %s}}
                 """;
         export(sum.formatted("1", ""));
-        export(sum.formatted("1", ""));
-        assertThat(store.losses().counts()).as("after a repetition").containsEntry("same-millisecond", 0L);
+        assertThat(export(sum.formatted("1", "")).hasPartialSuccess())
+                .as("after a repetition")
+                .isFalse();
 
-        export(sum.formatted("2", """
+        var answer = export(sum.formatted("2", """
                 data_points {time_unix_nano: 60000000000 as_int: 3 attributes {key: "code" value {string_value: "200"}}}
                 """));
 
         assertThat(points()).hasSize(2);
-        assertThat(store.losses().counts()).containsEntry("same-millisecond", 1L);
+        assertThat(answer.getPartialSuccess().getRejectedDataPoints()).isOne();
+        assertThat(answer.getPartialSuccess().getErrorMessage()).contains("replaces another value of this request");
+    }
+
+    @Test
+    void keepsPointsOfOneMillisecondApart() throws IOException {
+        String delta = "metrics {name: 'sent' sum {aggregation_temporality: AGGREGATION_TEMPORALITY_DELTA"
+                + " data_points {time_unix_nano: 6000000000%d as_int: %<d}}}";
+        export(delta.formatted(1));
+        export(delta.formatted(2));
+        var answer = export("""
+                metrics {name: "shake" gauge {
+                  data_points {time_unix_nano: 60000000100 as_int: 1} data_points {time_unix_nano: 60000000200 as_int: 2}}}
+                """);
+
+        assertThat(answer.hasPartialSuccess()).isFalse();
+        assertThat(points()).hasSize(4);
     }
 
     @Test
@@ -140,8 +157,7 @@ class OtlpApiTest {
                         "wait_count{source=otlp} 2",
                         "wait_sum{source=otlp} 1.5",
                         "wait{quantile=0.99,source=otlp} 1.25");
-        assertThat(store.losses().counts()).containsEntry("histogram", 1L).containsEntry("same-millisecond", 0L);
-        assertThat(answer.getPartialSuccess().getRejectedDataPoints()).isEqualTo(3);
+        assertThat(answer.getPartialSuccess().getRejectedDataPoints()).isEqualTo(4);
         assertThat(answer.getPartialSuccess().getErrorMessage())
                 .contains(
                         "sent: a data point has no time",

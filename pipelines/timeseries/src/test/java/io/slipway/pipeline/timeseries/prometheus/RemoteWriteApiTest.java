@@ -83,12 +83,10 @@ class RemoteWriteApiTest {
     }
 
     @Test
-    void countsNativeHistograms() throws IOException {
+    void refusesNativeHistograms() throws IOException {
         ByteString histogram = message(out -> out.writeBytes(4, message(one -> one.writeUInt64(1, 7))));
 
-        assertThat(write(series(List.of("__name__", "wait")).concat(histogram))).isEqualTo(204);
-
-        assertThat(store.losses().counts()).containsEntry("histogram", 1L);
+        assertThat(write(series(List.of("__name__", "wait")).concat(histogram))).isEqualTo(400);
     }
 
     @Test

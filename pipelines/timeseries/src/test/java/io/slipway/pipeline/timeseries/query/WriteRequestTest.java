@@ -36,6 +36,15 @@ class WriteRequestTest {
     }
 
     @Test
+    void reportsReplacedValuesAndSeconds() throws IOException {
+        assertThat(parse("{'name':'m','datapoints':[[5,0],[5,0],[5,-1],[1709649001,1]],'tags':{'a':'b'}}")
+                        .problems())
+                .satisfiesExactly(
+                        one -> assertThat(one).contains("datapoints[2]", "replaces another value"),
+                        one -> assertThat(one).contains("datapoints[3]", "send milliseconds"));
+    }
+
+    @Test
     void keepsValidMetricsOfAPartlyInvalidRequest() throws IOException {
         Result submission = parse(
                 "[{'name':'m','timestamp':5,'value':1,'tags':{'a':'b'}},"

@@ -35,6 +35,7 @@ class ExpiryTest {
     private static final Instant NOW = Instant.parse("2026-03-31T10:30:00Z");
     private static final Instant OLD = Instant.parse("2026-02-28T00:00:00Z");
 
+    private final List<String> problems = new ArrayList<>();
     private final MemoryStore store = new MemoryStore();
 
     private static SharedRetention rules(String text) {
@@ -85,7 +86,7 @@ class ExpiryTest {
         add("power", OLD.plusSeconds(3600), 7, "a");
         add("power", OLD, -2, "b");
         add("power", NOW, 5, "a");
-        var expiry = new Expiry(store, rules("power=30d/1h"));
+        var expiry = new Expiry(store, rules("power=30d/1h"), problems::add);
 
         assertThat(expiry.run(NOW.toEpochMilli())).isEqualTo(21);
 
@@ -101,8 +102,6 @@ class ExpiryTest {
         assertThat(expiry.run(NOW.toEpochMilli())).isZero();
         assertThat(points("power")).hasSize(1);
         assertThat(points("power:max_1h")).startsWith("a 2026-02-28T00:00:00Z 4");
-        List<String> problems = new ArrayList<>();
-        store.losses().report((loss, problem) -> problems.add(problem));
         assertThat(problems)
                 .singleElement()
                 .asString()
@@ -114,7 +113,7 @@ class ExpiryTest {
     }
 
     private void expire(Store from) {
-        new Expiry(from, rules("power=30d/1h")).run(NOW.toEpochMilli());
+        new Expiry(from, rules("power=30d/1h"), problems::add).run(NOW.toEpochMilli());
     }
 
     /** The count, sum, extremes and last value that a query finds under the metric's own name. */
@@ -128,7 +127,9 @@ class ExpiryTest {
     }
 
     private long lost() {
-        return store.losses().counts().get("late-in-roll-up");
+        return problems.stream()
+                .mapToLong(problem -> Long.parseLong(problem.split(" ", 2)[0]))
+                .sum();
     }
 
     @Test

@@ -123,24 +123,7 @@ class DeadLettersTest {
                     .as("the topic has got nothing")
                     .isEqualTo(1);
             query.await(
-                    "their end, which leaves the problem about the times of these orders",
-                    Pipeline.LONG,
-                    () -> query.http()
-                            .get("/api/v1/sinks")
-                            .toString()
-                            .matches(
-                                    "\\{\"problems\":\\[\"[\\d,]+ points were stored with a time in early 1970[^\"]*\"]}"));
-            schema.await(
-                    "the leader's answer",
-                    Pipeline.LONG,
-                    () -> schema.http()
-                            .get("/questions/show-warnings")
-                            .toString()
-                            .contains("such as orders{city=Oslo} at 1970"));
-
-            pipeline.with("IGNORED_LOSSES", "text-field,time-in-1970").start("QueryProgram");
-            query.await(
-                    "its end",
+                    "their end",
                     Pipeline.LONG,
                     () -> query.http().get("/api/v1/sinks").toString().equals("{\"problems\":[]}"));
         }

@@ -27,7 +27,11 @@ class UnreadMessagesTest {
     private Path folder;
 
     private Pipeline pipeline(Servers servers, String name) {
-        return new Pipeline(folder, name, servers.kafka().address(), servers.cassandra().address())
+        return new Pipeline(
+                        folder,
+                        name,
+                        servers.kafka().address(),
+                        servers.cassandra().address())
                 .with("KAFKA_PARTITIONS", "1")
                 .withTables();
     }
@@ -48,7 +52,8 @@ class UnreadMessagesTest {
     @Test
     void abortedTransactionsAreNeitherStoredNorLag(Servers servers) {
         try (Pipeline pipeline = pipeline(servers, "aborted");
-                var producer = producer(Map.of("bootstrap.servers", servers.kafka().address(), "transactional.id", "t"))) {
+                var producer =
+                        producer(Map.of("bootstrap.servers", servers.kafka().address(), "transactional.id", "t"))) {
             ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
             ProgramProcess query = pipeline.start("QueryProgram");
             producer.initTransactions();
@@ -77,11 +82,18 @@ class UnreadMessagesTest {
                 Pipeline.awaitCaughtUp(sink);
             }
             send(producer, pipeline, "first", 101);
-            admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(102))).all().get();
-            assertThat(lettersAfterReadingOne(pipeline)).singleElement().asString().contains("the offsets 2 to 101 ");
+            admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(102)))
+                    .all()
+                    .get();
+            assertThat(lettersAfterReadingOne(pipeline))
+                    .singleElement()
+                    .asString()
+                    .contains("the offsets 2 to 101 ");
 
             send(producer, pipeline, "second", 11);
-            admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(113))).all().get();
+            admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(113)))
+                    .all()
+                    .get();
             admin.deleteConsumerGroups(List.of(pipeline.topic())).all().get();
             assertThat(lettersAfterReadingOne(pipeline))
                     .as("after Kafka has forgotten the group")

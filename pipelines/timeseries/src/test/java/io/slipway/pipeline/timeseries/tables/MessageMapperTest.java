@@ -3,6 +3,9 @@ package io.slipway.pipeline.timeseries.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
+import io.slipway.pipeline.timeseries.core.PointJson;
+import io.slipway.pipeline.timeseries.core.StoredPointReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -38,6 +41,26 @@ class MessageMapperTest {
     void aMessageWithoutTagsGetsItsTopic() {
         assertThat(points(OPTIONS, "{\"at\":0,\"place\":{\"city\":null},\"kw\":1}"))
                 .containsExactly("my power.kw{topic=sensors} 1970-01-01T00:00:00Z 1");
+    }
+
+    @Test
+    void keepsThePartsOfAMillisecondUnlessToldNotTo() {
+        String message = "{\"at\":1709649000.000250,\"place\":{\"city\":\"a\"},\"kw\":1}";
+
+        assertThat(points(OPTIONS, message))
+                .containsExactly("my power.kw{_nanos=250000,place.city=a} 2024-03-05T14:30:00Z 1");
+        assertThat(points(OPTIONS + " --precision ms", message))
+                .containsExactly("my power.kw{place.city=a} 2024-03-05T14:30:00Z 1");
+    }
+
+    @Test
+    void refusesSecondsThatAreReadAsMilliseconds() {
+        assertThatThrownBy(() -> points(OPTIONS.replace("epoch-s", "epoch-ms"), "{\"at\":1709649001,\"kw\":1}"))
+                .hasMessageContaining("1709649001 is 1970-01-20");
+        byte[] point = "{\"name\":\"m\",\"timestamp\":1709649001,\"value\":1,\"tags\":{\"a\":\"b\"}}"
+                .getBytes(StandardCharsets.UTF_8);
+        assertThat(new StoredPointReader(Layouts.DEFAULTS).read(point)).isNull();
+        assertThat(PointJson.decode(point).toString()).contains("send milliseconds");
     }
 
     @Test

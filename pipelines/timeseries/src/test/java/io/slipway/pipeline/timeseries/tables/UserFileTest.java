@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.tables;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -110,7 +111,7 @@ class UserFileTest {
         "CST, zone=America/Chicago, 18:00",
         "CDT, zone=America/Havana, 16:00",
         "CST, zone=+08:00, 04:00",
-        "NPT, zone=+05:45, 06:15"
+        "SST, zone=-11:00, 23:00"
     })
     void readsAbbreviationsOfZonesAsFixedOffsets(String zone, String options, String utc) throws IOException {
         assertThat(points("time,site,kw\n2025-07-01 12:00:00 " + zone + ",a,1\n", options))
@@ -118,12 +119,12 @@ class UserFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"IST", "BST", "CST", "NPT"})
+    @ValueSource(strings = {"IST", "BST", "CST", "SST"})
     void asksWhatAnUnclearAbbreviationMeans(String zone) throws IOException {
         String content = "time,site,kw\n2025-07-01 12:00:00 " + zone + ",a,1\n";
 
         assertThat(question(content, "").option()).isEqualTo("zone");
-        assertThat(points(content, "zone=America/Denver")).isEmpty();
+        assertThat(points(content, "zone=Asia/Tokyo")).isEmpty();
         assertThat(rejection()).contains("the time zone " + zone, "set zone");
     }
 
@@ -133,7 +134,8 @@ class UserFileTest {
         String content = "time,site,kw\n" + row + "1\n" + row + "2\n";
 
         assertThat(question(content, "tags=site").option()).isEqualTo("duplicates");
-        assertThat(question("time,site,kw\n" + (row + "1\n").repeat(2), "value=1; tags=site").option())
+        assertThat(question("time,site,kw\n" + (row + "1\n").repeat(2), "value=1; tags=site")
+                        .option())
                 .as("equal events are two")
                 .isEqualTo("duplicates");
         points(content, "duplicates=last");
@@ -149,6 +151,34 @@ class UserFileTest {
         assertThat(question.option()).isEqualTo("invalid-rows");
         assertThat(question.text()).startsWith("1 row does not fit (line 5: time is 'broken'");
         assertThatNullPointerException().as("no question").isThrownBy(() -> question(content, ""));
+    }
+
+    @Test
+    void offersToKeepRowsOfOneMillisecondApart() throws IOException {
+        String content = "time,site,kw\n2026-01-01T10:00:00.000100Z,a,1\n2026-01-01T10:00:00.000200Z,a,2\n";
+
+        assertThat(question(content, "").option()).isEqualTo("precision");
+        assertThat(question(content, "precision=ms").option()).isEqualTo("duplicates");
+        points(content, "precision=ns");
+        assertThat(summary.points()).isEqualTo(2);
+    }
+
+    @Test
+    void asksBeforeAColumnIsLeftOut() throws IOException {
+        Question question = question("time,site,kw,checked\n2026-01-01T10:00Z,a,1,2026-02-03\n", "");
+
+        assertThat(question.text()).startsWith("checked would be left out");
+        assertThat(question.choices()).containsExactly("site", "site,checked");
+    }
+
+    @Test
+    void asksInsteadOfGuessingTheEncoding() throws IOException {
+        UserFile file = file(POWER.getBytes(Charset.forName("windows-1251")));
+        Files.write(file.path(), "2024-03-26 15:00:00,\u042e\u0433,1\n".getBytes(Charset.forName("windows-1251")), APPEND);
+        Understanding understanding = file.understand(options("zone=UTC"), NOW, Layouts.DEFAULTS);
+        file.read(understanding, summary, points -> {});
+
+        assertThat(understanding.question(summary).option()).isEqualTo("encoding");
     }
 
     @Test
@@ -428,7 +458,7 @@ class UserFileTest {
     void warnsAboutPointsThatReplaceEachOther() throws IOException {
         points("time,kw\n2024-01-31T00:00Z,1\n2024-01-31T00:00Z,2\n", "");
 
-        assertThat(summary.fields().get("warnings")).asString().contains("1 points have the same time and tags");
+        assertThat(summary.fields().get("warnings")).asString().contains("1 points are not counted");
     }
 
     @Test
@@ -494,7 +524,7 @@ class UserFileTest {
 
         assertThat(question.option()).isEqualTo(option);
         assertThat(question.choices()).contains(answer);
-        assertThat(points(content, "zone=UTC; " + option + "=" + answer).get(0)).contains(first);
+        assertThat(points(content, "zone=UTC; first-year=2000; " + option + "=" + answer).get(0)).contains(first);
     }
 
     @ParameterizedTest
@@ -521,12 +551,12 @@ class UserFileTest {
     void readsTheUsualFormsOfPublicFiles(String lines, int count, String last) throws IOException {
         String content = lines.replace('~', '\n');
 
-        List<String> points = points(content, "zone=UTC");
+        List<String> points = points(content, "zone=UTC; first-year=2000");
 
         assertThat(points).hasSize(count).last().asString().contains(last);
         assertThat(rejection()).isEmpty();
         var shown = (Map<?, ?>) file(content.getBytes(StandardCharsets.UTF_8))
-                .understand(options("zone=UTC"), NOW, Layouts.DEFAULTS)
+                .understand(options("zone=UTC; first-year=2000"), NOW, Layouts.DEFAULTS)
                 .fields()
                 .get("options");
         assertThat(points(

@@ -6,7 +6,6 @@ import io.slipway.pipeline.timeseries.chunks.StorageFormat;
 import io.slipway.pipeline.timeseries.chunks.Upkeep;
 import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Layouts;
-import io.slipway.pipeline.timeseries.core.Losses;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.Storage;
@@ -33,7 +32,6 @@ public final class MemoryStore implements Store {
     private final TreeSet<String> tagNames = new TreeSet<>();
     private final TreeSet<String> tagValues = new TreeSet<>();
     private final Set<String> unlisted = new HashSet<>();
-    private final Losses losses = new Losses();
     private Layouts layouts = Layouts.DEFAULTS;
     private long versionUs;
 
@@ -65,11 +63,6 @@ public final class MemoryStore implements Store {
     }
 
     @Override
-    public Losses losses() {
-        return losses;
-    }
-
-    @Override
     public Storage storage() {
         return storage;
     }
@@ -82,7 +75,6 @@ public final class MemoryStore implements Store {
             tagValues.addAll(tags.values());
         });
         points.forEach(point -> Tags.forEachName(point.detail(), tagNames::add));
-        losses.checkTimes(points);
         return storage.write(Track.group(points, Track::pointsOf));
     }
 

@@ -133,6 +133,12 @@ final class MappingOptions {
     @Option(names = "--invalid-rows", paramLabel = "WHAT", description = "skip leaves out rows that do not fit.")
     private @Nullable String invalidRows;
 
+    @Option(
+            names = "--precision",
+            paramLabel = "UNIT",
+            description = "ns keeps the parts of a millisecond, as the tag _nanos; ms drops them.")
+    private @Nullable String precision;
+
     /** The options that are set, by their names in the pipeline's API. */
     Map<String, String> given() {
         Map<String, String> given = new LinkedHashMap<>();
@@ -158,6 +164,7 @@ final class MappingOptions {
         put(given, "tag-formats", tagFormats);
         put(given, "duplicates", duplicates);
         put(given, "invalid-rows", invalidRows);
+        put(given, "precision", precision);
         return given;
     }
 
