@@ -108,6 +108,9 @@ public final class ExportApi implements Endpoint {
 
     private static long time(String name, String text, long otherwise) {
         try {
+            if (text.matches("\\d{4}-\\d\\d-\\d\\d")) {
+                return Instant.parse(text + (name.equals("end") ? "T23:59:59.999Z" : "T00:00:00Z")).toEpochMilli();
+            }
             return text.isEmpty()
                     ? otherwise
                     : text.matches("-?\\d{1,15}")
@@ -116,7 +119,7 @@ public final class ExportApi implements Endpoint {
         } catch (DateTimeException | ArithmeticException e) {
             throw new IllegalArgumentException(
                     name + " is '" + text
-                            + "', expected a time such as 2026-01-31T00:00:00Z, or milliseconds since 1970",
+                            + "', expected a time such as 2026-01-31T00:00:00Z, a day in UTC, or milliseconds since 1970",
                     e);
         }
     }

@@ -1,8 +1,6 @@
 // The bars and the map, and what all charts share.
 export const MOST_GROUPS = 6;
-const usual = new Intl.NumberFormat(undefined, { maximumFractionDigits: 2 });
-const small = new Intl.NumberFormat(undefined, { maximumSignificantDigits: 3 });
-export const number = { format: value => (Math.abs(value) < 1 ? small : usual).format(value) };
+export const number = new Intl.NumberFormat(undefined, { maximumFractionDigits: 0, maximumSignificantDigits: 6, roundingPriority: "morePrecision" });
 export const color = index => `var(--c${Math.min(index, MOST_GROUPS)})`;
 export const at = id => document.getElementById(id);
 

@@ -47,6 +47,34 @@ export async function extentOf(metric, zone, signal) {
   return { start: from ? days[from][0] : all.start, end: to < days.length ? days[to - 1][0] : all.end, strays };
 }
 
+/** Forgets what it has learned, after a file was loaded. */
+export const forgetMetrics = () => known.clear();
+
+/** The number of values that a tag has in a span. */
+export const valuesOf = (name, tag, span, signal) => cached(JSON.stringify([name, tag, Math.round(span.start / HOUR), Math.round(span.end / HOUR)]), async () => {
+  const values = new Set(), aggregators = [{ name: "count", sampling: { value: 100, unit: "years" } }];
+  await inParts({
+    span, edges: [span.start, span.end + 1], signal,
+    request: () => ({ metrics: [{ name, exclude_tags: true, group_by: [{ name: "tag", tags: [tag] }], aggregators }] }),
+    take: (part, [{ results }]) => results.forEach(result => values.add(result.group_by?.[0]?.group?.[tag] ?? "")),
+  });
+  values.delete("");
+  return values.size;
+});
+
+/** The usual distance between points in the two hours up to `last`; undefined if they are rarer. */
+export const paceOf = (name, last, signal) => cached(`pace ${name}`, async () => {
+  const aggregators = [{ name: "count", sampling: { value: 30, unit: "seconds" }, align_sampling: true, align_start_time: true }];
+  let times = [];
+  await inParts({
+    span: { start: last - 2 * HOUR, end: last }, edges: [last - 2 * HOUR, last + 1], signal,
+    request: () => ({ metrics: [{ name, exclude_tags: true, aggregators }] }),
+    take: (part, [{ results }]) => { times = results.flatMap(result => result.values.map(([ms]) => ms)).concat(times); },
+  });
+  const gaps = times.slice(1).map((ms, i) => ms - times[i]).sort((a, b) => a - b);
+  return gaps[gaps.length >> 1];
+});
+
 /** The `tags` of a metric with their numbers of values, and whether its points count `events`, as far as the newest tell. */
 export async function kindOf(metric, extent, signal) {
   const key = `kind ${metric}`, { end } = known.has(key) ? {} : await extent() ?? {};

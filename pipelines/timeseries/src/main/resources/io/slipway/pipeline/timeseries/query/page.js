@@ -1,18 +1,22 @@
 // The page: queries the API with the values of the controls, repeatedly while it is live.
 import { at, bars, heat as drawHeat, html, number } from "./charts.js";
 import { FOLLOWING, MOST_METRICS, address, dayIn, options, recall, view, zones } from "./controls.js";
-import { extentOf, kindOf } from "./metrics.js";
+import { save } from "./csv.js";
+import { offerLoading } from "./loading.js";
+import { extentOf, forgetMetrics, kindOf, paceOf, valuesOf } from "./metrics.js";
 import { emptyPicture, fill, groupsOf, locate } from "./picture.js";
 import { Plot } from "./plot.js";
 import * as Reading from "./reading.js";
 import * as Rollups from "./rollups.js";
+import { report, watchStore } from "./status.js";
 import { DAY, INTERVALS, MINUTE, dayOf, edgesOf, endOfDay, finest, near, startOfDay, timeText } from "./times.js";
 
-const MOST_SLOTS = 400, GOOD_SLOTS = 90, MANY_GROUPS = 100, MOST_BARS = 20;
-const state = { live: true, busy: false, again: false, stop: new AbortController(), pictures: [], key: "", timer: 0 };
+const MOST_SLOTS = 2000, FINE_SLOTS = 400, GOOD_SLOTS = 90, MANY_GROUPS = 100, MOST_BARS = 20;
+const state = { live: true, busy: false, again: false, stop: new AbortController(), pictures: [], key: "", timer: 0, switched: false };
 const panels = [];
 const ask = path => Reading.ask(path, null, state.stop.signal);
 const named = names => names.map(name => [name, name]);
+const andChosen = (names, id) => named([...new Set([...names, at(id).value])].filter(Boolean));
 const wholeDays = ({ start, end }, zone) => ({ start: startOfDay(dayOf(near(start), zone), zone), end: endOfDay(dayOf(near(end), zone), zone) });
 
 /** The selected time range with the stray points that it leaves out, or null if there is no data. */
@@ -31,50 +35,86 @@ async function span(metrics, zone) {
   return { start, end, strays: extents.flatMap(one => one.strays).filter(stray => stray.end < start || stray.start > end) };
 }
 
-/** The time axis of all charts. A zoom grows to whole intervals, so that those at its ends are not too low. */
-function axisOf(during, zone, fine) {
+/** The time axis of all charts. */
+function axisOf(during, zone, fine, remarks) {
   const fitting = INTERVALS.filter(step => (during.end - during.start) / step.length <= MOST_SLOTS);
-  options(at("interval"), [["auto", "automatic"], ...named(fitting.map(step => step.name))]);
-  const step = fitting.find(one => one.name === at("interval").value) ?? finest(during, fine ? MOST_SLOTS : GOOD_SLOTS);
-  const edges = edgesOf(during, step, zone);
-  return { zone, step, edges, during: view.zoom ? { start: edges[0], end: edges.at(-1) - 1 } : during };
+  options(at("interval"), [["auto", "automatic"], ...andChosen(fitting.map(step => step.name), "interval").filter(([name]) => name !== "auto")]);
+  const wanted = at("interval").value;
+  const step = fitting.find(one => one.name === wanted) ?? finest(during, fine ? FINE_SLOTS : GOOD_SLOTS);
+  if (![step.name, "auto"].includes(wanted)) {
+    const cause = INTERVALS.some(one => one.name === wanted) ? `gives more than ${MOST_SLOTS} steps; choose a shorter time` : "is not on the list";
+    remarks.push(`The interval is ${step.name}, because “${wanted}” ${cause}.`);
+  }
+  return { zone, step, edges: edgesOf(during, step, zone), during };
 }
 
 /** Until the viewer chooses, events are counted by type, and measurements averaged by their first tag. */
-async function describe(metric, zone, signal) {
-  let asked;
-  const extent = () => asked ??= extentOf(metric, zone, signal), kind = await kindOf(metric, extent, signal);
+async function describe({ metric, extent }, during, signal) {
+  const kind = await kindOf(metric, extent, signal), chosen = at("group").dataset.chosen;
+  // The newest points need not have all tags.
+  for (const tag of [chosen, at("filter-tag").value].filter(name => name && !kind.tags.has(name))) {
+    const values = await valuesOf(metric, tag, during, signal);
+    if (values) kind.tags.set(tag, values);
+  }
   const names = [...kind.tags.keys()].filter(name => !["id", "case", "latitude", "longitude"].includes(name)).sort();
-  const wanted = at("group").dataset.chosen ?? (names.includes("type") ? "type" : names[0]);
+  const wanted = chosen ?? (names.includes("type") ? "type" : names.find(name => name !== "_db") ?? names[0]);
   const aggregator = at("aggregator").dataset.chosen ?? (kind.events ? "count" : "avg");
-  return { metric, extent, kind, names, aggregator, tag: names.includes(wanted) ? wanted : "" };
+  return { metric, kind, names, aggregator, tag: kind.tags.has(wanted) ? wanted : "" };
 }
 
 function offerMetrics(names) {
-  options(at("metric"), named(names));
-  view.more = view.more.filter(name => names.includes(name) && name !== at("metric").value);
-  const shown = [at("metric").value, ...view.more];
-  options(at("more"), [["", "add a metric …"], ...named(names.filter(name => !shown.includes(name)))], "");
-  at("more").disabled = shown.length >= Math.min(MOST_METRICS, names.length);
+  options(at("metric"), andChosen(names, "metric"));
+  view.more = view.more.filter(name => name !== at("metric").value);
+  const shown = [at("metric").value, ...view.more], others = names.filter(name => !shown.includes(name));
+  options(at("more"), [["", "add a metric …"], ...named(others)], "");
+  at("more").disabled = shown.length >= MOST_METRICS || !others.length;
   return shown;
 }
 
-function offerTags({ names, tag, aggregator }) {
+/** A tag that the metric lacks is given up if the viewer has just switched to that metric, and else remarked on. */
+function offerTags({ metric, kind, names, tag, aggregator }, remarks) {
+  const lacking = name => name && !kind.tags.has(name);
+  if (state.switched) {
+    if (lacking(at("group").dataset.chosen)) at("group").dataset.chosen = "";
+    if (lacking(at("filter-tag").value)) at("filter-tag").value = at("filter-value").value = "";
+    history.replaceState(null, "", address());
+    state.switched = false;
+  }
+  for (const name of new Set([at("group").dataset.chosen, at("filter-tag").value].filter(lacking))) {
+    remarks.push(`No point of ${metric} in this time has the tag “${name}”.`);
+  }
   at("aggregator").value = aggregator;
-  options(at("group"), [["", "nothing"], ...named(names)], tag);
-  options(at("filter-tag"), [["", "everything"], ...named(names)]);
+  options(at("group"), [["", "nothing"], ...named([...new Set([...names, tag])].filter(Boolean))], tag);
+  options(at("filter-tag"), [["", "everything"], ...andChosen(names, "filter-tag")]);
   at("filter-value").parentElement.hidden = !at("filter-tag").value;
 }
 
-/** A filter applies to the metrics that have its tag. A few lines get finer intervals than columns do. */
-function picturesOf(metrics, during, zone) {
+/** A filter applies to the first metric, and to others that have its tag. A few lines get finer intervals than columns. */
+function picturesOf(metrics, during, zone, remarks) {
   const fine = metrics.every(one => !["count", "sum"].includes(one.aggregator) && (one.kind.tags.get(one.tag) ?? 1) <= MANY_GROUPS);
-  const axis = axisOf(during, zone, fine), filter = at("filter-tag").value, value = at("filter-value").value;
-  return metrics.map(({ metric, aggregator, tag, names }, i) => {
-    const filtered = value && names.includes(filter), word = [...at("aggregator").options].find(one => one.value === aggregator).text;
+  const axis = axisOf(during, zone, fine, remarks), filter = at("filter-tag").value, value = at("filter-value").value;
+  return metrics.map(({ metric, aggregator, tag, kind }, i) => {
+    const filtered = filter && value && (i === 0 || kind.tags.has(filter));
+    const word = [...at("aggregator").options].find(one => one.value === aggregator).text;
     const title = `${metric}: ${word} by ${axis.step.name.replace(/^1 /, "")}${filtered ? `, only ${filter} ${value}` : ""}`;
     return emptyPicture({ ...axis, metric, aggregator, tag, title, tags: filtered ? { [filter]: [value] } : {}, filter: i ? "" : filter });
   });
+}
+
+/** What stands for "live" if the time that is shown has ended, or a metric has missed three points; else empty. */
+async function silenceOf(pictures, signal) {
+  const [{ during, zone }] = pictures;
+  if ((view.zoom || at("range").value === "dates" && dayIn("to")) && during.end < Date.now()) return "showing the past";
+  for (const made of pictures) {
+    const name = pictures.length > 1 ? ` of ${made.metric}` : "";
+    if (!made.parts.length) return `no data${name} in this time`;
+    const { first, last } = made.heat ?? await locate(made, false, signal, () => {});
+    if (Date.now() - last <= MINUTE) continue;
+    const slots = new Set([...made.tables[0].values()].flatMap(values => [...values.keys()])).size;
+    const pace = await paceOf(made.metric, last, signal) ?? (last - first) / Math.max(1, slots - 1);
+    if (Date.now() - last > 3 * pace) return `no data${name} since ${timeText(zone, MINUTE)(last)}`;
+  }
+  return "";
 }
 
 function newPanel(index) {
@@ -83,11 +123,13 @@ function newPanel(index) {
     view.more = view.more.filter(metric => metric !== state.pictures[index].metric);
     changed();
   });
-  return { element, title, plot: new Plot(element, zoomTo) };
+  return { element, title, plot: new Plot(element, dragged) };
 }
 
 function show(pictures) {
   state.pictures = pictures;
+  at("save").disabled = !pictures.length || pictures.some(made => !made.complete);
+  document.body.classList.toggle("empty", !pictures.length);
   for (const panel of panels.splice(pictures.length)) {
     panel.plot.destroy();
     panel.element.remove();
@@ -145,9 +187,9 @@ function showHeat(heat, spots) {
     + (heat.without ? `, ${number.format(heat.without)} without` : "");
 }
 
-function showProblem(text) {
-  at("problem").hidden = !text;
-  at("problem").textContent = text;
+function showNothing(reason) {
+  show([]);
+  report({ failure: "", silence: "no data", remarks: [...view.mistakes, reason] });
 }
 
 /** Shows the progress: a text and, if known, the completed share. Hidden without a text. */
@@ -155,15 +197,6 @@ function working(text, share) {
   at("work").classList.toggle("busy", Boolean(text));
   at("work-text").textContent = text;
   if (share === undefined) at("work-bar").removeAttribute("value"); else at("work-bar").value = share;
-}
-
-/** What is wrong with the programs that store new points. */
-async function sinkProblems() {
-  const answer = await ask("api/v1/sinks").catch(error => {
-    if (state.stop.signal.aborted) throw error;
-    return { problems: [] };
-  });
-  return answer.problems.join(" ");
 }
 
 /** An unchanged query keeps the old pictures until the new ones are complete; a new query is drawn part by part. */
@@ -185,21 +218,32 @@ async function draw() {
   working("Reading");
   at("unzoom").hidden = !view.zoom;
   const { signal } = state.stop, zone = at("zone").value, names = (await ask("api/v1/metricnames")).results;
-  if (!names.length) return showProblem(`There is no data yet. ${await sinkProblems()}`);
-  const metrics = await Promise.all(offerMetrics(names).map(metric => describe(metric, zone, signal)));
-  offerTags(metrics[0]);
-  const during = await span(metrics, zone);
+  if (!names.length) {
+    return showNothing("There is no data yet. Drop a CSV or JSON file on this page, or send lines such as "
+      + `“temp,site=north value=21.5” to ${new URL("write", location.href)}.`);
+  }
+  const shown = offerMetrics(names), unknown = shown.filter(name => !names.includes(name));
+  const missing = `There is no metric “${unknown.join("” and no “")}”; choose one from the list.`;
+  if (unknown.includes(shown[0])) return showNothing(missing);
+  const remarks = [...view.mistakes, unknown.length ? missing : ""], sources = shown.map(metric => {
+    let asked;
+    return { metric, extent: () => asked ??= extentOf(metric, zone, signal) };
+  });
+  const during = await span(sources, zone);
   showStrays(during?.strays ?? [], zone);
-  if (!during) return showProblem("There is no data yet.");
-  if (during.start > during.end) return showProblem("The day in “From” is after the day in “To”.");
-  const pictures = picturesOf(metrics, during, zone), [made] = pictures, { kind } = metrics[0];
+  if (!during) return showNothing(`There are no points of ${shown.join(" or ")}.`);
+  if (during.start > during.end) return showNothing("The time from “From” to “To” is empty; choose other days.");
+  const metrics = await Promise.all(sources.map(source => describe(source, during, signal)));
+  offerTags(metrics[0], remarks);
+  const pictures = picturesOf(metrics, during, zone, remarks), [made] = pictures, { kind } = metrics[0];
+  report({ remarks });
   await read(pictures, signal);
   const values = [...new Set([...made.values, at("filter-value").value])].filter(Boolean).sort();
   options(at("filter-value"), [["", "anything"], ...named(values)]);
   made.heat = await locate(made, kind.events || kind.tags.has("latitude"), signal, share => working("Reading locations", share));
   made.rollups = await Rollups.read(made.metric, signal);
   show(pictures);
-  showProblem(await sinkProblems());
+  report({ failure: "", silence: await silenceOf(pictures, signal) });
 }
 
 async function refresh() {
@@ -214,7 +258,9 @@ async function refresh() {
       await draw();
     } catch (error) {
       const part = state.pictures.some(made => !made.complete) ? " Only partial results are shown." : "";
-      if (!state.again) showProblem(`Request failed: ${error.message}.${part}`);
+      if (state.again) continue;
+      if (state.key !== address()) show([]);
+      report({ failure: `Request failed: ${error.message}.${part}` });
     }
   } while (state.again);
   working("");
@@ -225,6 +271,7 @@ async function refresh() {
 }
 
 function changed() {
+  view.mistakes = [];
   history.replaceState(null, "", address());
   refresh();
 }
@@ -236,6 +283,12 @@ function zoomTo(zoom) {
   at("interval").value = "auto";
   history.pushState(null, "", address());
   refresh();
+}
+
+/** A drag grows to whole intervals, so that those at its ends are not too low. */
+function dragged(span) {
+  const edges = span && edgesOf(span, finest(span, GOOD_SLOTS), at("zone").value);
+  zoomTo(span && { start: edges[0], end: edges.at(-1) - 1 });
 }
 
 /** Initialises the dates with the displayed ones. */
@@ -250,6 +303,7 @@ function offerDates() {
 at("controls").addEventListener("change", event => {
   if (FOLLOWING.includes(event.target.id)) event.target.dataset.chosen = event.target.value;
   if (event.target.id === "filter-tag") options(at("filter-value"), [["", "anything"]]);
+  if (event.target.id === "metric") state.switched = true;
   if (event.target.id === "range") offerDates();
   if (["range", "from", "to"].includes(event.target.id)) view.zoom = null;
   if (event.target.id === "more" && !view.more.includes(at("more").value)) view.more.push(at("more").value);
@@ -259,8 +313,7 @@ at("unzoom").addEventListener("click", () => zoomTo(null));
 at("controls").addEventListener("submit", event => event.preventDefault());
 at("live").addEventListener("click", () => {
   state.live = !state.live;
-  at("live").setAttribute("aria-pressed", state.live);
-  at("live-text").textContent = state.live ? "live" : "paused";
+  report({ paused: !state.live });
   if (!state.live) clearTimeout(state.timer); else if (!state.busy) refresh();
 });
 document.addEventListener("visibilitychange", () => { if (!document.hidden && state.live && !state.busy) refresh(); });
@@ -268,6 +321,15 @@ const redraw = () => show(state.pictures);
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redraw);
 addEventListener("resize", redraw);
 addEventListener("hashchange", () => { recall(); refresh(); });
+at("save").addEventListener("click", () => save(state.pictures));
+offerLoading(metrics => {
+  forgetMetrics();
+  const chosen = metrics.slice(0, MOST_METRICS).map(metric => ["metric", metric]);
+  history.pushState(null, "", `#${new URLSearchParams([...chosen, ["zone", at("zone").value]])}`);
+  recall();
+  refresh();
+});
 zones();
 recall();
+watchStore();
 refresh();

@@ -9,9 +9,13 @@ const PATIENCE_MS = 15 * SECOND;
 const LONGEST_MS = 30 * SECOND;
 const GOOD_VALUES = 400000, MOST_GROWTH = 8;
 
-export async function ask(path, body, signal) {
+export function ask(path, body, signal) {
   const post = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) };
-  const response = await fetch(path, { signal, ...(body ? post : {}) });
+  return send(path, { signal, ...(body ? post : {}) });
+}
+
+export async function send(path, request) {
+  const response = await fetch(path, request);
   if (response.ok) return response.json();
   const { errors = [`status ${response.status}`], maxPoints } = await response.json().catch(() => ({}));
   throw Object.assign(new Error(errors.join("; ")), { status: response.status, maxPoints });

@@ -61,6 +61,8 @@ class ExportApiTest {
             """.replace("\n", "\r\n"));
         assertThat(export(Map.of("metric", "power", "start", "2023-11-14T22:14:00Z")))
                 .isEqualTo("metric,time,value,site,tag.value\r\npower,2023-11-14T22:14:20Z,-3,c,x\r\n");
+        assertThat(export(Map.of("start", "2023-11-14", "end", "2023-11-14"))).hasLineCount(4);
+        assertThat(export(Map.of("start", "2023-11-15"))).hasLineCount(1);
         assertThat(export(Map.of("tag.room", "r"))).contains("other,").doesNotContain("power,");
     }
 

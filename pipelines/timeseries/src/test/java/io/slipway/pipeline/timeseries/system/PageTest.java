@@ -7,6 +7,7 @@ import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.loading.FilesApi;
 import io.slipway.pipeline.timeseries.query.QueryApi;
 import io.slipway.pipeline.timeseries.rollups.RollupsApi;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,7 +53,21 @@ class PageTest {
     private final WebServer server =
             WebServer.start(new WebServer.Address("127.0.0.1", 0, List.of()), status, api::counters, this::respond);
 
+    private FilesApi files;
+    private volatile boolean storeIsDown;
+
+    @BeforeEach
+    void start() {
+        files = new FilesApi(store, InstantSource.system(), folder);
+    }
+
     private Response respond(Request request) {
+        if (request.path().startsWith(FilesApi.PREFIX)) {
+            return files.respond(request);
+        }
+        if (storeIsDown && request.path().startsWith("/api/")) {
+            return Response.error(503, "no node responds");
+        }
         return switch (request.path()) {
             case RollupsApi.PATH -> new RollupsApi(new SampleRollups("counted")).respond(request);
             case "/" ->
@@ -82,6 +98,7 @@ class PageTest {
     @AfterEach
     void stop() {
         server.close();
+        files.close();
     }
 
     /** Returns the DOM of the page at {@code address} when it has finished. A query has steps of viewer.js. */
@@ -191,6 +208,53 @@ class PageTest {
                 .contains("open: temp: average by hour + power: average by hour; 10 points", "smoke")
                 .containsPattern("add: .*#metric=temp&amp;metric=power&amp;metric=alarms&")
                 .contains("remove: temp: average by 3 hours + alarms: count by 3 hours;");
+    }
+
+    @Test
+    void keepsAFilterThatTheNewestPointsLackAndExportsWhatItShows() throws Exception {
+        long march = Instant.parse("2025-03-01T12:00:00Z").toEpochMilli();
+        store.add("flow", march, Map.of("pump", "p1", "site", "=a, b"));
+        store.add("flow", march + 1, Map.of("pump", "p1", "site", "=a, b"));
+        store.add("flow", march, Map.of("pump", "p2", "site", "c"));
+        store.add("flow", march + 700 * 1440 * MINUTE, Map.of("other", "tag"));
+
+        assertThat(page("?save#metric=flow&zone=UTC&filter-tag=pump&filter-value=p1&group=site&interval=1+day"))
+                .contains("open: flow: count by day, only pump p1; 2 points")
+                .contains("saved: metric,time,value,aggregator,interval,pump,site|"
+                        + "flow,2025-03-01T00:00:00.000Z,2,count,1 day,p1,\"'=a, b\"|\n");
+    }
+
+    @Test
+    void saysWhatItCannotShowAsAsked() throws Exception {
+        measureWithAnOutage("temp");
+
+        assertThat(page("#metric=tmep")).contains("There is no metric “tmep”", "no chart");
+        assertThat(page("#metric=temp&zone=Mars&interval=1+second&filter-tag=pump&filter-value=p1&gruop=site"))
+                .contains("zone=Mars, which is ignored", "gruop=site, which is ignored", "“1 second” gives more than")
+                .contains("No point of temp in this time has the tag “pump”", "only pump p1; 0 points");
+    }
+
+    @Test
+    void saysWhenDataHasStoppedOrTheStoreIsDown() throws Exception {
+        long now = InstantSource.system().millis();
+        for (int i = 0; i < 20; i++) {
+            store.add("stopped", now - 5 * MINUTE - i * 10_000L, Map.of("site", "a"));
+            store.add("slow", now - 5 * MINUTE - i * 10 * MINUTE, Map.of("site", "a"));
+        }
+
+        assertThat(page("#metric=stopped")).contains("status: no data since");
+        assertThat(page("#metric=slow")).contains("status: live");
+        storeIsDown = true;
+        assertThat(page("")).contains("its Cassandra is down, so the charts are not up to date: no node responds");
+    }
+
+    @Test
+    void loadsADroppedFileAfterItsQuestions() throws Exception {
+        assertThat(page("?drop#zone=UTC"))
+                .contains("have no clear time zone", "1 row does not fit (line 7: time is 'broken'")
+                .contains("5 points of meter, from 2025-03-01T12:00:00Z", "--invalid-rows skip", "Stored 5 points.")
+                .containsPattern("drop: meter: average by .*; 5 points")
+                .doesNotContain("<i>north");
     }
 
     @Test

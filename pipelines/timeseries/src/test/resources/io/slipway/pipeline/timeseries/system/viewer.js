@@ -1,5 +1,5 @@
 // PageTest's viewer. It does the steps in the address's query, each when the page rests, and logs what it sees.
-/* global document, location, history, MouseEvent, MutationObserver, CanvasRenderingContext2D */
+/* global document, location, history, MouseEvent, MutationObserver, CanvasRenderingContext2D, DataTransfer, DragEvent, File, HTMLAnchorElement, URL */
 const at = id => document.getElementById(id);
 const log = document.body.appendChild(document.createElement("pre"));
 const steps = location.search.slice(1).split(",").filter(Boolean);
@@ -19,6 +19,7 @@ Object.assign(CanvasRenderingContext2D.prototype, {
 /** For the middle of each twelfth of the first chart, whether it has the blue of the first series. */
 function ink() {
   const over = document.querySelector(".u-over"), canvas = document.querySelector(".uplot canvas");
+  if (!over) return "no chart";
   return Array.from({ length: 12 }, (unused, i) => {
     const { data } = canvas.getContext("2d").getImageData(over.offsetLeft + (i + 0.4) * over.offsetWidth / 12, 0, 6, over.offsetHeight);
     return data.some((red, n) => n % 4 === 0 && data[n + 3] > 100 && data[n + 2] - red > 100) ? "#" : "_";
@@ -36,6 +37,24 @@ const actions = {
     at("more").selectedIndex = 1;
     at("more").dispatchEvent(new Event("change", { bubbles: true }));
   },
+  /** Drops a file, and takes the first choice of each question. */
+  drop() {
+    const dataTransfer = new DataTransfer();
+    const rows = [1, 2, 3, 4, 5].map(day => `2025-03-0${day} 12:00,<i>north</i>,${day}\n`).join("");
+    dataTransfer.items.add(new File([`time,site,kw\n${rows}broken,a,6\n`], "meter.csv"));
+    new MutationObserver(() => {
+      const form = at("load-body").querySelector("form");
+      if (!form) return;
+      log.append(`asked: ${at("load-state").textContent} ${at("load-body").textContent}\n`);
+      form.querySelector("button").click();
+    }).observe(at("load-body"), { childList: true });
+    document.body.dispatchEvent(new DragEvent("drop", { bubbles: true, dataTransfer }));
+  },
+  save() {
+    URL.createObjectURL = blob => blob.text().then(text => log.append(`saved: ${text.replaceAll("\r\n", "|")}\n`));
+    HTMLAnchorElement.prototype.click = () => {};
+    at("save").click();
+  },
   back: () => history.back(),
   reset: () => at("unzoom").click(),
   remove: () => document.querySelector("#charts button").click(),
@@ -45,6 +64,7 @@ const actions = {
 let last = "open";
 new MutationObserver(() => {
   if (at("work").classList.contains("busy")) return;
+  log.append(`status: ${at("live-text").textContent}\n`);
   if (last === "open") at("live").click();
   const titles = [...document.querySelectorAll("#charts h2 span")].map(title => title.textContent);
   log.append(`${last}: ${titles.join(" + ")}; ${at("tile-points").textContent} points; ${ink()}; ${location.hash}\n`);
