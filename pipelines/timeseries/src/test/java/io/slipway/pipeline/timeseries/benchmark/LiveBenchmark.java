@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -17,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class LiveBenchmark {
 
+    private static final List<String> SOURCES = List.of("hosts", "prometheus", "pods", "million", "idle");
     private static final Duration START = Duration.ofMinutes(2);
     private static final Duration QUERY_WARM_UP = Duration.ofSeconds(2);
 
@@ -26,17 +26,15 @@ final class LiveBenchmark {
         String source = settings.choice(
                 "LIVE",
                 "hosts",
-                text -> Optional.of(text).filter(Set.of("hosts", "prometheus")::contains),
-                "hosts or prometheus");
+                text -> Optional.of(text).filter(SOURCES::contains),
+                "one of " + String.join(", ", SOURCES));
         int scale = settings.number("SCALE", 1, 1, 100);
         int minutes = settings.number("MINUTES", 10, 1, 1440); // ten have one compaction
         Duration time = Duration.ofSeconds(settings.number("SECONDS", 10, 1, 3600));
         settings.check();
         try (var theirs = new VictoriaSide(folder);
                 var ours = PipelineSide.asInstalled(folder);
-                LiveInput input = source.equals("hosts")
-                        ? new Hosts(List.of(ours, theirs), 100 * scale)
-                        : new Scrapes(List.of(ours, theirs), scale, folder)) {
+                LiveInput input = start(source, List.of(ours, theirs), scale, folder)) {
             pass(START);
             Map<String, Double> ourStart = ours.cpuMs();
             Map<String, Double> theirStart = theirs.cpuMs();
@@ -56,6 +54,16 @@ final class LiveBenchmark {
             table.add(new Comparison.Row("memory", "MB", sum(memory), sum(theirs.megabytes())), memory.toString());
             return table.json("timeseries-" + source + "-" + scale, storing);
         }
+    }
+
+    private static LiveInput start(String source, List<Side> sides, int scale, Path folder) throws IOException {
+        return switch (source) {
+            case "hosts" -> new Hosts(sides, 100 * scale);
+            case "prometheus" -> new Scrapes(sides, scale, folder);
+            case "pods" -> Pods.ofServices(sides, 1000 * scale);
+            case "million" -> Pods.ofOneMetric(sides, 10_000 * scale);
+            default -> new NoInput(sides);
+        };
     }
 
     private static long sum(Map<String, Long> parts) {
