@@ -131,6 +131,11 @@
                                     <version>1.3.2-alpha</version>
                                 </artifactItem>
                                 <artifactItem>
+                                    <groupId>org.roaringbitmap</groupId>
+                                    <artifactId>RoaringBitmap</artifactId>
+                                    <version>1.6.30</version>
+                                </artifactItem>
+                                <artifactItem>
                                     <groupId>org.shredzone.acme4j</groupId>
                                     <artifactId>acme4j-client</artifactId>
                                     <version>4.0.0</version>

@@ -420,6 +420,7 @@ class DependencyRulesTest {
                 "io.slipway.universe.controller..",
                 "io.slipway.pipeline.timeseries.serving..");
         onlyIn("com.google.re2j..", "io.slipway.agent.logs.search..", "io.slipway.pipeline.timeseries.prometheus..");
+        onlyIn("org.roaringbitmap..", "io.slipway.pipeline.timeseries.chunks..");
         onlyIn("io.opentelemetry..", "io.slipway.pipeline.timeseries.otlp..");
         onlyIn("com.github.dockerjava..", "io.slipway.agent.container.docker..", "io.slipway.testcontainers..");
         onlyIn("org.testcontainers..", "io.slipway.testcontainers..");

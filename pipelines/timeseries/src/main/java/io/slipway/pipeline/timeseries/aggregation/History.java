@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.aggregation;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.Listing;
 import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
@@ -125,6 +126,13 @@ public record History(PointSource storage, Collection<String> metrics, Stamp sta
         return tracks(metric)
                 .flatMap(track -> storage.series(track, selection).stream())
                 .distinct()
+                .toList();
+    }
+
+    /** See {@link Storage#list}. */
+    public List<String> list(String metric, Selection selection, Listing listing) {
+        return tracks(metric)
+                .flatMap(track -> storage.list(track, selection, listing).stream())
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.aggregation;
 
 import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.TagFilter;
 import io.slipway.pipeline.timeseries.core.Tags;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -41,7 +42,7 @@ public record MetricQuery(
 
     /** The points that have to be read. */
     public Selection selection() {
-        return new Selection(startMs, endMs, tags.isEmpty() ? Selection.ANY_SERIES : this::mayMatch);
+        return new Selection(startMs, endMs, TagFilter.oneOf(tags, true));
     }
 
     /** Whether a point with these tags and possibly others can match. */

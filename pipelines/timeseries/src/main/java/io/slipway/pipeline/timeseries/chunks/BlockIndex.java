@@ -3,7 +3,10 @@ package io.slipway.pipeline.timeseries.chunks;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The first part of a block: the series, the times and the place of each of its chunks. Immutable. */
 final class BlockIndex {
@@ -35,35 +38,75 @@ final class BlockIndex {
     private static final Entry BEFORE_FIRST = new Entry("", 0, 0, false, FIRST_PAGE, 0, 0, 0, 0);
 
     private final List<Entry> entries = new ArrayList<>();
-    private final int memoryBytes;
 
-    /** @param share gives the object to keep for the text of a series */
-    BlockIndex(byte[] part, UnaryOperator<String> share) {
+    /** For each page, the index after the last point of each of its chunks. */
+    private final List<int[]> pageEnds = new ArrayList<>();
+
+    /**
+     * @param wanted tests the position of each chunk in the block, from 0; the others get no entry
+     * @param share gives the object to keep for the text of a series
+     */
+    BlockIndex(byte[] part, IntPredicate wanted, UnaryOperator<String> share) {
         var outer = new ByteReader(part);
         requireFormat(outer.size(), FORMAT);
-        var names = new ByteReader(outer.compressed());
+        var names = new Names(outer.compressed(), share);
         var in = new ByteReader(outer.compressed());
-        Entry last = BEFORE_FIRST;
-        while (in.hasMore()) {
-            String series = in.flag() ? share.apply(names.text()) : last.series;
-            long firstMs = last.firstMs + in.signed();
+        long firstMs = 0;
+        int from = 0;
+        int summariesFrom = 0;
+        IntStream.Builder ends = IntStream.builder();
+        for (int position = 0; in.hasMore(); position++) {
+            if (in.flag()) {
+                names.advance();
+            }
+            firstMs += in.signed();
             long lastMs = firstMs + in.count();
             boolean hasDetails = in.flag();
-            int page = last.page + in.size();
-            int from = page == last.page ? last.to : 0;
-            last = new Entry(
-                    series,
-                    firstMs,
-                    lastMs,
-                    hasDetails,
-                    page,
-                    from,
-                    from + in.size(),
-                    last.summariesTo,
-                    last.summariesTo + in.size());
-            entries.add(last);
+            for (int pages = in.size(); pages > 0; pages--) {
+                pageEnds.add(ends.build().toArray());
+                ends = IntStream.builder();
+                from = 0;
+            }
+            int to = from + in.size();
+            int summariesTo = summariesFrom + in.size();
+            if (wanted.test(position)) {
+                int page = FIRST_PAGE + pageEnds.size();
+                entries.add(new Entry(
+                        names.current(), firstMs, lastMs, hasDetails, page, from, to, summariesFrom, summariesTo));
+            }
+            ends.add(to);
+            from = to;
+            summariesFrom = summariesTo;
         }
-        memoryBytes = names.at() + 100 * entries.size();
+        pageEnds.add(ends.build().toArray());
+    }
+
+    /** The texts of the series, which become strings only for wanted chunks. */
+    private static final class Names {
+        private final byte[] bytes;
+        private final ByteReader in;
+        private final UnaryOperator<String> share;
+        private int at;
+        private @Nullable String current = BEFORE_FIRST.series;
+
+        Names(byte[] bytes, UnaryOperator<String> share) {
+            this.bytes = bytes;
+            this.share = share;
+            in = new ByteReader(bytes);
+        }
+
+        void advance() {
+            at = in.at();
+            in.skipText();
+            current = null;
+        }
+
+        String current() {
+            if (current == null) {
+                current = share.apply(new ByteReader(bytes, at).text());
+            }
+            return current;
+        }
     }
 
     /** Refuses what a later release has written. */
@@ -99,9 +142,9 @@ final class BlockIndex {
         return entries;
     }
 
-    /** The approximate size in memory. */
-    int memoryBytes() {
-        return memoryBytes;
+    /** As {@link #ends(List, int)} for all chunks, wanted or not. */
+    int[] ends(int page) {
+        return pageEnds.get(page - FIRST_PAGE);
     }
 
     /** For each chunk of a page, the index after its last point. */

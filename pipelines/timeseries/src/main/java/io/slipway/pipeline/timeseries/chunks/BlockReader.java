@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +38,12 @@ final class BlockReader {
     private SoftReference<byte @Nullable []> summaries = new SoftReference<>(null);
     private int next;
 
-    BlockReader(BlockIndex index, Parts parts, SeriesFilter filter, int pagesAtOnce) {
+    BlockReader(BlockIndex index, Parts parts, Predicate<BlockIndex.Entry> filter, int pagesAtOnce) {
         this.index = index;
         this.parts = parts;
         this.pagesAtOnce = pagesAtOnce;
         for (BlockIndex.Entry entry : index.entries()) {
-            if (filter.accepts(entry.series(), entry.firstMs(), entry.lastMs())) {
+            if (filter.test(entry)) {
                 selected.add(entry);
             }
         }
@@ -67,7 +68,7 @@ final class BlockReader {
                 fetched = parts.read(numbers);
                 fetchedNumbers = numbers;
             }
-            points = Page.read(fetched.get(fetchedNumbers.indexOf(number)), BlockIndex.ends(index.entries(), number));
+            points = Page.read(fetched.get(fetchedNumbers.indexOf(number)), index.ends(number));
             unpacked = new SoftReference<>(points);
             unpackedNumber = number;
         }

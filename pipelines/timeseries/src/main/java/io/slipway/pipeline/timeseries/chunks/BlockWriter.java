@@ -16,7 +16,7 @@ final class BlockWriter {
     private static final int PAGE_POINTS = 4096;
     private static final int DETAIL_CHARS = 128 * 1024;
     private static final int BLOCK_PAGES = 64;
-    private static final int BLOCK_CHUNKS = 2048;
+    static final int BLOCK_CHUNKS = 2048;
     private static final int BLOCK_BYTES = 1024 * 1024;
 
     private final boolean summarizes;

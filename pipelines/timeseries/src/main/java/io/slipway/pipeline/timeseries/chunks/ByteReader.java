@@ -71,6 +71,11 @@ final class ByteReader {
         return new String(bytes, at - length, length, StandardCharsets.UTF_8);
     }
 
+    void skipText() {
+        int length = size();
+        at += length;
+    }
+
     byte[] bytes() {
         int length = size();
         at += length;

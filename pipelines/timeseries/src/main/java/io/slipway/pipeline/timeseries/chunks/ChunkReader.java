@@ -2,16 +2,20 @@ package io.slipway.pipeline.timeseries.chunks;
 
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.Listing;
 import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.core.TagFilter;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -40,16 +44,22 @@ record ChunkReader(SharedReader shared, LogView view, SegmentReader segments, bo
 
     /** @param chosen makes the manifest to read of a stored one */
     Cursor scan(Track track, Selection selection, UnaryOperator<Manifest> chosen) {
+        List<Cursor> buckets = openBuckets(track, selection, (scan, manifest) -> scan.open(chosen.apply(manifest)));
+        return Cursor.interleaved(buckets).map(selection::clip);
+    }
+
+    /** Opens each bucket of a selection, and all again if a log was trimmed meanwhile. */
+    private <T> List<T> openBuckets(Track track, Selection selection, BiFunction<Scan, Manifest, T> open) {
         List<Manifest> manifests = manifests(track, selection.startMs(), selection.endMs(), cached);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             var scan = new Scan(selection, Math.max(1, PAGES_AHEAD / Math.max(8, manifests.size())));
-            List<Cursor> buckets = new ArrayList<>();
-            manifests.forEach(one -> buckets.add(scan.open(chosen.apply(one))));
+            List<T> buckets = new ArrayList<>();
+            manifests.forEach(one -> buckets.add(open.apply(scan, one)));
             manifests = scan.replayed.isEmpty()
                     ? List.of()
                     : manifests(track, selection.startMs(), selection.endMs(), false);
             if (manifests.stream().noneMatch(scan::missedChanges)) {
-                return Cursor.interleaved(buckets).map(selection::clip);
+                return buckets;
             }
         }
         throw StoreException.retry("metric " + track.metric() + " was compacted while it was read; try again");
@@ -81,6 +91,36 @@ record ChunkReader(SharedReader shared, LogView view, SegmentReader segments, bo
                 }
             }
             return points;
+        }
+
+        /** Asks the indexes of all layers, unless a deletion in the log may have removed some of their series. */
+        Set<String> list(Manifest manifest, TagFilter indexable, Listing listing) {
+            Set<String> found = new HashSet<>();
+            for (Manifest.Layer layer : manifest.layers()) {
+                Segment segment = layer.segment();
+                Tail.Replay recent = segment == null ? view.inMemory(manifest, layer.versions(), filter) : null;
+                if (segment != null) {
+                    segments.list(manifest, segment, indexable, listing, found::add);
+                } else if (recent != null) {
+                    recent.forEachSeries(series -> listing.of(series, found::add));
+                } else {
+                    Changes changes = replay(manifest, layer.versions());
+                    weightLeft += changes.weight(); // they are not kept
+                    if (changes.hasDeletions()) {
+                        return list(open(manifest), listing);
+                    }
+                    found.addAll(list(changes.over(Cursor.of(List.of())), listing));
+                }
+            }
+            return found;
+        }
+
+        private static Set<String> list(Cursor chunks, Listing listing) {
+            Set<String> found = new HashSet<>();
+            while (chunks.hasNext()) {
+                listing.of(chunks.next().series(), found::add);
+            }
+            return found;
         }
 
         private Changes replay(Manifest manifest, Versions versions) {
@@ -118,6 +158,20 @@ record ChunkReader(SharedReader shared, LogView view, SegmentReader segments, bo
             }
         }
         return series;
+    }
+
+    @Override
+    public Set<String> list(Track track, Selection selection, Listing listing) {
+        if (!(selection.filter() instanceof TagFilter indexable)) {
+            return PointSource.super.list(track, selection, listing);
+        }
+        Set<String> found = new HashSet<>();
+        for (Bucket bucket : buckets(track, selection.startMs(), selection.endMs())) {
+            var whole = new Selection(bucket.startMs(), bucket.lastMs(), indexable);
+            openBuckets(track, whole, (scan, manifest) -> scan.list(manifest, indexable, listing))
+                    .forEach(found::addAll);
+        }
+        return found;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Deletion;
+import io.slipway.pipeline.timeseries.core.Listing;
 import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
@@ -36,10 +37,10 @@ import java.util.stream.Collectors;
 /** Keeps points in compressed chunks. Any number of processes can use the same tables. Thread-safe. */
 public final class ChunkStorage implements Storage {
     /** The weight of a track's log at which its writer compacts it: half a million points. The shared log is compacted
-     * at twice this weight, which is as many points, and takes none beyond four times. */
+     * at three times this weight, which is up to 1.5 million points, and takes none beyond five times. */
     public static final long LOG_WEIGHT = 8L << 20;
 
-    private static final long CACHE_BYTES = 24L << 20;
+    private static final long CACHE_BYTES = Runtime.getRuntime().maxMemory() / 5;
 
     /** Points of one series with this weight fit into one block, whatever their details are. */
     private static final int ONE_BLOCK_WEIGHT = 192 * 1024;
@@ -69,7 +70,7 @@ public final class ChunkStorage implements Storage {
         sharedReader = new SharedReader(tables, clock);
         compactor = new Compactor(tables, sharedReader, clock, ids, 2 * logWeight);
         log = new LogWriter(tables, clock, compactor, background, logWeight);
-        sharedWriter = new SharedWriter(tables, log, ids.getAsLong(), 4 * logWeight);
+        sharedWriter = new SharedWriter(tables, log, ids.getAsLong(), 5 * logWeight);
     }
 
     /**
@@ -80,7 +81,7 @@ public final class ChunkStorage implements Storage {
      */
     public Upkeep upkeep(Duration compactAfter, Duration keepReplaced) {
         var cleaner = new Cleaner(tables, sharedWriter, clock, keepReplaced);
-        return new Upkeep(sharedReader, log, compactor, cleaner, compactAfter, 2 * logWeight);
+        return new Upkeep(sharedReader, log, compactor, cleaner, compactAfter, 3 * logWeight);
     }
 
     @Override
@@ -88,7 +89,7 @@ public final class ChunkStorage implements Storage {
         return write(Map.of(track, points));
     }
 
-    /** Few points of a track go to the shared log. Others go to its own, and a notice follows them. */
+    /** Few points of each series go to the shared log. Others go to their track's own, and a notice follows them. */
     @Override
     public CompletionStage<Void> write(Map<Track, List<StoredPoint>> tracks) {
         boolean shares = sharedWriter.hasRoom();
@@ -259,6 +260,11 @@ public final class ChunkStorage implements Storage {
     @Override
     public Set<String> series(Track track, Selection selection) {
         return reader(false).series(track, selection);
+    }
+
+    @Override
+    public Set<String> list(Track track, Selection selection, Listing listing) {
+        return reader(false).list(track, selection, listing);
     }
 
     @Override

@@ -58,9 +58,9 @@ final class LogEntries {
         while (in.hasMore()) {
             parts.add(in.bytes());
         }
-        var index = new BlockIndex(parts.get(BlockIndex.INDEX), UnaryOperator.identity());
+        var index = new BlockIndex(parts.get(BlockIndex.INDEX), position -> true, UnaryOperator.identity());
         var block = new BlockReader(
-                index, numbers -> numbers.stream().map(parts::get).toList(), filter, 1);
+                index, numbers -> numbers.stream().map(parts::get).toList(), filter::accepts, 1);
         for (Chunk chunk = block.next(); chunk != null; chunk = block.next()) {
             chunks.accept(chunk);
         }

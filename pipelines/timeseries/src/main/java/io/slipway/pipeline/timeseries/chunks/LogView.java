@@ -7,7 +7,6 @@ import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +39,7 @@ final class LogView {
     private final ChunkTables tables;
     private final long checkpoint;
     private final Map<Track, NavigableMap<Bucket, Shared>> shared = new ConcurrentHashMap<>();
-    private final Map<String, String> series = new HashMap<>();
+    private final SeriesIds ids = new SeriesIds();
     private final ManifestCache cache;
     private final AtomicLong weight = new AtomicLong();
 
@@ -50,7 +49,7 @@ final class LogView {
         this.checkpoint = checkpoint;
         cache = new ManifestCache(tables);
         earlier.forEach(
-                (place, versions) -> bucketsOf(place.track()).put(place.bucket(), new Shared(versions, new Tail())));
+                (place, versions) -> bucketsOf(place.track()).put(place.bucket(), new Shared(versions, new Tail(ids))));
     }
 
     private NavigableMap<Bucket, Shared> bucketsOf(Track track) {
@@ -60,17 +59,17 @@ final class LogView {
     void add(long version, byte[] entry) {
         weight.addAndGet(Tail.POINT_WEIGHT);
         SharedEntries.read(entry, new SharedEntries.Reader() {
+            private @Nullable Place place;
+            private @Nullable Tail tail;
+
             @Override
             public void point(Track track, String of, long atMs, Value value) {
-                String known = series.putIfAbsent(of, of);
-                Tail tail = bucketsOf(track)
-                        .computeIfAbsent(Bucket.of(atMs), bucket -> {
-                            weight.addAndGet(Tail.WEIGHT);
-                            return new Shared(null, new Tail());
-                        })
-                        .tail();
-                tail.add(version, known == null ? of : known, atMs, value);
-                weight.addAndGet(Tail.POINT_WEIGHT + (known == null ? Tail.weight(of) : 0));
+                var next = new Place(track, Bucket.of(atMs));
+                if (tail == null || !next.equals(place)) {
+                    place = next;
+                    tail = tailOf(next);
+                }
+                weight.addAndGet(tail.add(version, of, atMs, value));
             }
 
             @Override
@@ -80,13 +79,22 @@ final class LogView {
         });
     }
 
+    private Tail tailOf(Place place) {
+        return bucketsOf(place.track())
+                .computeIfAbsent(place.bucket(), bucket -> {
+                    weight.addAndGet(Tail.WEIGHT);
+                    return new Shared(null, new Tail(ids));
+                })
+                .tail();
+    }
+
     long checkpoint() {
         return checkpoint;
     }
 
     /** The approximate memory for the points after the checkpoint; above 0 if the log has any entry there. */
     long weight() {
-        return weight.get();
+        return weight.get() + ids.weight();
     }
 
     /** The tracks that have points in the shared log. */
@@ -147,21 +155,33 @@ final class LogView {
         return found.isEmpty() ? new Manifest(track, bucket, null, List.of()) : found.get(0);
     }
 
+    private @Nullable Shared sharedOf(Manifest manifest) {
+        return shared.getOrDefault(manifest.track(), Collections.emptyNavigableMap())
+                .get(manifest.bucket());
+    }
+
+    /** The points with some versions, if memory has all changes with these; otherwise null. */
+    Tail.@Nullable Replay inMemory(Manifest manifest, Versions versions, SeriesFilter filter) {
+        Shared one = sharedOf(manifest);
+        return one == null || manifest.wrote(versions) || (one.earlier != null && one.earlier.overlaps(versions))
+                ? null
+                : one.tail.replay(versions, filter);
+    }
+
     /** Replays both logs of a bucket, or stops early at the end of a version if they weigh more than a limit. */
     Changes read(Manifest manifest, Versions wanted, SeriesFilter filter, long maxWeight) {
-        Shared one = shared.getOrDefault(manifest.track(), Collections.emptyNavigableMap())
-                .get(manifest.bucket());
+        Shared one = sharedOf(manifest);
         Versions earlier = one == null ? null : one.earlier;
         boolean inTable = earlier != null && earlier.overlaps(wanted);
         Versions versions = wanted;
         List<Tail.Replay> replays = new ArrayList<>();
         if (earlier != null && inTable) {
             var part = new Versions(Math.max(wanted.from(), earlier.from()), Math.min(wanted.to(), earlier.to()));
-            var tail = new Tail();
+            var tail = new Tail(new SeriesIds());
             while (!readEarlier(manifest, part, tail, maxWeight)) {
                 part = new Versions(part.from(), part.from() + (part.to() - part.from()) / 2);
                 versions = new Versions(wanted.from(), part.to());
-                tail = new Tail();
+                tail = new Tail(new SeriesIds());
             }
             replays.add(tail.replay(part, filter));
         }
@@ -187,8 +207,7 @@ final class LogView {
                 @Override
                 public void point(Track track, String of, long atMs, Value value) {
                     if (track.equals(manifest.track()) && Bucket.of(atMs).equals(manifest.bucket())) {
-                        tail.add(version, of.intern(), atMs, value);
-                        left[0] -= Tail.POINT_WEIGHT;
+                        left[0] -= tail.add(version, of, atMs, value);
                     }
                 }
 

@@ -1,71 +1,142 @@
 package io.slipway.pipeline.timeseries.chunks;
 
+import io.slipway.pipeline.timeseries.chunks.BlockCache.Key;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.Listing;
+import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.core.TagFilter;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.buffer.ImmutableRoaringBitmap;
 
-/** Reads segments. These never change, so it keeps the indexes, summaries and small pages that were used last.
- * Thread-safe. */
+/**
+ * Reads segments. These never change, so it keeps parts of their blocks, and a {@link TagIndex} for each group of
+ * blocks that a query has searched. Thread-safe.
+ */
 final class SegmentReader {
-    private static final int ENTRY_BYTES = 200;
-
     /** A query of many metrics has a segment of this weight for each, whose read costs far more than its points. */
     private static final long SMALL_WEIGHT = 1024 * 1024;
 
-    private record Key(UUID segment, int block, int part) {}
+    /** The pages of a block are kept if a query wants less than one in so many of its chunks, for the next such. */
+    private static final int FEW_CHUNKS = 8;
 
-    private record Cached(Object content, int bytes) {}
+    private static final int GROUP_BLOCKS = TagIndex.MAX_SERIES / BlockWriter.BLOCK_CHUNKS;
+    private static final int TAG_INDEX = -1;
+
+    /**
+     * The index of a group of blocks, whose chunks are numbered in their order.
+     *
+     * @param starts the number of the first chunk of each block, and the number after the last
+     */
+    private record Group(TagIndex index, List<Integer> starts) {}
 
     private final ChunkTables tables;
-    private final long maxBytes;
-    private final Map<Key, Cached> cache = new LinkedHashMap<>(16, 0.75f, true);
-    private long bytes;
+    private final BlockCache cache;
 
     /** @param maxBytes the memory for what it keeps */
     SegmentReader(ChunkTables tables, long maxBytes) {
         this.tables = tables;
-        this.maxBytes = maxBytes;
+        cache = new BlockCache(maxBytes);
     }
 
     /** The chunks that {@code filter} accepts, whole. */
     Cursor open(Manifest manifest, Segment segment, SeriesFilter filter, int pagesAtOnce) {
-        return new Cursor(new Cursor.Chunks() {
-            private int nextBlock;
-            private @Nullable BlockReader reader;
-
-            @Override
-            public @Nullable Chunk next() {
-                Chunk chunk = reader == null ? null : reader.next();
-                while (chunk == null && nextBlock < segment.content().blocks()) {
-                    var block = new Block(manifest, segment, nextBlock++);
-                    reader = new BlockReader(block.index(), block, filter, pagesAtOnce);
-                    chunk = reader.next();
-                }
-                reader = chunk == null ? null : reader;
-                return chunk;
-            }
-        });
+        return new Cursor(new Search(manifest, segment, filter, pagesAtOnce));
     }
 
-    private synchronized @Nullable Object find(Key key) {
-        Cached cached = cache.get(key);
-        return cached == null ? null : cached.content;
-    }
-
-    private synchronized void keep(Key key, Object content, int size) {
-        if (cache.putIfAbsent(key, new Cached(content, size + ENTRY_BYTES)) == null) {
-            bytes += size + ENTRY_BYTES;
+    /** Passes the names or values of the tags of the series that match. */
+    void list(Manifest manifest, Segment segment, TagFilter filter, Listing listing, Consumer<String> found) {
+        for (int first = 0; first < segment.content().blocks(); first += GROUP_BLOCKS) {
+            group(manifest, segment, first).index.list(filter, listing, found);
         }
-        for (Iterator<Cached> oldest = cache.values().iterator(); bytes > maxBytes; oldest.remove()) {
-            bytes -= oldest.next().bytes;
+    }
+
+    private Group group(Manifest manifest, Segment segment, int firstBlock) {
+        var key = new Key(segment.id(), firstBlock, TAG_INDEX);
+        if (cache.find(key) instanceof Group cached) {
+            return cached;
+        }
+        List<String> series = new ArrayList<>();
+        List<Integer> starts = new ArrayList<>(List.of(0));
+        int end = Math.min(segment.content().blocks(), firstBlock + GROUP_BLOCKS);
+        for (int number = firstBlock; number < end; number++) {
+            new Block(manifest, segment, number, false)
+                    .index(position -> true, UnaryOperator.identity())
+                    .entries()
+                    .forEach(entry -> series.add(entry.series()));
+            starts.add(series.size());
+        }
+        var group = new Group(new TagIndex(0, series), starts);
+        cache.keep(key, group, group.index.memoryBytes());
+        return group;
+    }
+
+    /** Goes through the blocks of a segment, and leaves out those in which the index finds no series. */
+    private final class Search implements Cursor.Chunks {
+        private final Manifest manifest;
+        private final Segment segment;
+        private final SeriesFilter filter;
+        private final int pagesAtOnce;
+        private int nextBlock;
+        private List<Integer> starts = List.of();
+        private @Nullable ImmutableRoaringBitmap selected;
+        private @Nullable BlockReader reader;
+
+        Search(Manifest manifest, Segment segment, SeriesFilter filter, int pagesAtOnce) {
+            this.manifest = manifest;
+            this.segment = segment;
+            this.filter = filter;
+            this.pagesAtOnce = pagesAtOnce;
+        }
+
+        @Override
+        public @Nullable Chunk next() {
+            Chunk chunk = reader == null ? null : reader.next();
+            while (chunk == null && nextBlock < segment.content().blocks()) {
+                TagFilter indexable = filter.indexable();
+                reader = indexable == null || indexable.equals(Selection.ANY_SERIES)
+                        ? whole(nextBlock++)
+                        : matching(nextBlock++, indexable);
+                chunk = reader == null ? null : reader.next();
+            }
+            reader = chunk == null ? null : reader;
+            return chunk;
+        }
+
+        /** The texts are interned, because each bucket repeats the series of the others. */
+        private BlockReader whole(int number) {
+            var block = new Block(manifest, segment, number, false);
+            return new BlockReader(block.index(position -> true, String::intern), block, filter::accepts, pagesAtOnce);
+        }
+
+        private @Nullable BlockReader matching(int number, TagFilter indexable) {
+            int inGroup = number % GROUP_BLOCKS;
+            if (selected == null || inGroup == 0) {
+                Group group = group(manifest, segment, number - inGroup);
+                starts = group.starts;
+                selected = group.index.select(indexable);
+            }
+            int start = starts.get(inGroup);
+            int end = starts.get(inGroup + 1);
+            ImmutableRoaringBitmap chunks = selected;
+            long count = chunks.rangeCardinality(start, end);
+            if (count == 0) {
+                return null;
+            }
+            var block = new Block(manifest, segment, number, count * FEW_CHUNKS < end - start);
+            return new BlockReader(
+                    block.index(position -> chunks.contains(start + position), String::intern),
+                    block,
+                    entry -> filter.overlaps(entry.firstMs(), entry.lastMs()),
+                    pagesAtOnce);
         }
     }
 
@@ -73,52 +144,50 @@ final class SegmentReader {
         private final Manifest manifest;
         private final UUID segment;
         private final int number;
-        private final boolean small;
+        private final boolean keepsPages;
 
-        Block(Manifest manifest, Segment segment, int number) {
+        Block(Manifest manifest, Segment segment, int number, boolean fewChunks) {
             this.manifest = manifest;
             this.segment = segment.id();
-            small = segment.content().weight() <= SMALL_WEIGHT;
+            keepsPages = fewChunks || segment.content().weight() <= SMALL_WEIGHT;
             this.number = number;
         }
 
-        BlockIndex index() {
-            var key = new Key(segment, number, BlockIndex.INDEX);
-            if (find(key) instanceof BlockIndex cached) {
-                return cached;
-            }
-            // Each bucket repeats the series of the others.
-            var index = new BlockIndex(fetch(List.of(BlockIndex.INDEX)).get(0), String::intern);
-            keep(key, index, index.memoryBytes());
-            return index;
+        /** The index is kept as it is stored, which takes a tenth of the memory or less. */
+        BlockIndex index(IntPredicate wanted, UnaryOperator<String> share) {
+            return new BlockIndex(read(List.of(BlockIndex.INDEX), true).get(0), wanted, share);
         }
 
         @Override
         public byte[] summaries() {
             var key = new Key(segment, number, BlockIndex.SUMMARIES);
-            if (find(key) instanceof byte[] cached) {
+            if (cache.find(key) instanceof byte[] cached) {
                 return cached;
             }
             byte[] summaries =
                     new ByteReader(fetch(List.of(BlockIndex.SUMMARIES)).get(0)).compressed();
-            keep(key, summaries, summaries.length);
+            cache.keep(key, summaries, summaries.length);
             return summaries;
         }
 
         @Override
         public List<byte[]> read(List<Integer> numbers) {
-            List<byte[]> pages = new ArrayList<>();
-            while (pages.size() < numbers.size()
-                    && find(new Key(segment, number, numbers.get(pages.size()))) instanceof byte[] page) {
-                pages.add(page);
+            return read(numbers, keepsPages);
+        }
+
+        private List<byte[]> read(List<Integer> numbers, boolean keep) {
+            List<byte[]> parts = new ArrayList<>();
+            while (parts.size() < numbers.size()
+                    && cache.find(new Key(segment, number, numbers.get(parts.size()))) instanceof byte[] part) {
+                parts.add(part);
             }
-            if (pages.size() < numbers.size()) {
-                pages = fetch(numbers);
-                for (int i = 0; small && i < pages.size(); i++) {
-                    keep(new Key(segment, number, numbers.get(i)), pages.get(i), pages.get(i).length);
+            if (parts.size() < numbers.size()) {
+                parts = fetch(numbers);
+                for (int i = 0; keep && i < parts.size(); i++) {
+                    cache.keep(new Key(segment, number, numbers.get(i)), parts.get(i), parts.get(i).length);
                 }
             }
-            return pages;
+            return parts;
         }
 
         private List<byte[]> fetch(List<Integer> numbers) {

@@ -1,26 +1,46 @@
 package io.slipway.pipeline.timeseries.chunks;
 
 import io.slipway.pipeline.timeseries.core.Selection;
+import io.slipway.pipeline.timeseries.core.TagFilter;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Applies a {@link Selection}, and remembers its answers: each series is in many blocks. Not thread-safe. */
 final class SeriesFilter {
     private static final int MAX_REMEMBERED = 20_000;
 
     private final Selection selection;
+    private final boolean anySeries;
     private final Map<String, Boolean> answers = new HashMap<>();
 
     SeriesFilter(Selection selection) {
         this.selection = selection;
+        anySeries = selection.filter().equals(Selection.ANY_SERIES);
     }
 
-    boolean accepts(String series, long firstMs, long lastMs) {
+    /** Its condition on series, if a {@link TagIndex} can answer that; otherwise null. */
+    @Nullable
+    TagFilter indexable() {
+        return selection.filter() instanceof TagFilter filter ? filter : null;
+    }
+
+    boolean overlaps(long firstMs, long lastMs) {
+        return selection.overlaps(firstMs, lastMs);
+    }
+
+    boolean accepts(String series) {
         if (answers.size() == MAX_REMEMBERED) {
             answers.clear();
         }
-        return selection.overlaps(firstMs, lastMs)
-                && (selection.filter().equals(Selection.ANY_SERIES)
-                        || answers.computeIfAbsent(series, selection::matches));
+        return anySeries || answers.computeIfAbsent(series, selection::matches);
+    }
+
+    boolean accepts(BlockIndex.Entry chunk) {
+        return accepts(chunk.series(), chunk.firstMs(), chunk.lastMs());
+    }
+
+    boolean accepts(String series, long firstMs, long lastMs) {
+        return overlaps(firstMs, lastMs) && accepts(series);
     }
 }

@@ -7,9 +7,11 @@ import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The format of entries of the shared log, whose kinds follow those of {@link LogEntries}.
@@ -34,7 +36,13 @@ final class SharedEntries {
     /** From so many points on, a track's own entry costs little more than its points, and needs less memory. */
     private static final int MAX_POINTS = 1000;
 
-    private static final int MAX_CHARS = 256 * 1024;
+    /** But not if its series have no more points than this on average: it would be compacted every few scrapes. */
+    private static final int SCRAPE_POINTS = 2;
+
+    /** These two keep a section small enough for a part. */
+    private static final int SECTION_POINTS = 64;
+
+    private static final int MAX_SERIES_CHARS = 4096;
     private static final int PART_BYTES = 256 * 1024;
 
     /** Gets the content of an entry. */
@@ -48,23 +56,25 @@ final class SharedEntries {
 
     /** Whether the points that a write has for one track belong into this log. */
     static boolean takes(List<StoredPoint> points) {
-        if (points.size() >= MAX_POINTS) {
-            return false;
-        }
-        int chars = 0;
         for (StoredPoint point : points) {
-            chars += point.series().length();
-            if (!point.detail().isEmpty() || chars > MAX_CHARS) {
+            if (!point.detail().isEmpty() || point.series().length() > MAX_SERIES_CHARS) {
                 return false;
             }
         }
-        return true;
+        if (points.size() < MAX_POINTS) {
+            return true;
+        }
+        Set<String> series = new HashSet<>();
+        for (int i = 0; i < points.size() && SCRAPE_POINTS * series.size() < points.size(); i++) {
+            series.add(points.get(i).series());
+        }
+        return SCRAPE_POINTS * series.size() >= points.size();
     }
 
-    /** The parts for the sections of one write, whose notices are {@code lasting} or not. */
-    static List<byte[]> parts(Map<Track, List<StoredPoint>> sections, boolean lasting) {
+    /** The parts for the points of one write. A track without points gets a notice, which is {@code lasting} or not. */
+    static List<byte[]> parts(Map<Track, List<StoredPoint>> tracks, boolean lasting) {
         List<byte[]> parts = new ArrayList<>();
-        for (var each = sections.entrySet().iterator(); each.hasNext(); ) {
+        for (var each = sections(tracks).iterator(); each.hasNext(); ) {
             var out = new ByteWriter();
             Map<String, Integer> known = new HashMap<>();
             long lastMs = 0;
@@ -83,6 +93,16 @@ final class SharedEntries {
             parts.add(new ByteWriter().compressed(out.toArray()).toArray());
         }
         return parts;
+    }
+
+    private static List<Map.Entry<Track, List<StoredPoint>>> sections(Map<Track, List<StoredPoint>> tracks) {
+        List<Map.Entry<Track, List<StoredPoint>>> sections = new ArrayList<>();
+        tracks.forEach((track, points) -> {
+            for (int from = 0; from == 0 || from < points.size(); from += SECTION_POINTS) {
+                sections.add(Map.entry(track, points.subList(from, Math.min(points.size(), from + SECTION_POINTS))));
+            }
+        });
+        return sections;
     }
 
     private static ByteWriter write(Track track, ByteWriter out) {

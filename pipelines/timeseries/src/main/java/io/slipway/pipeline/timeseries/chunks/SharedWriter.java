@@ -121,13 +121,18 @@ final class SharedWriter {
         return CompletableFuture.allOf(parts.stream().map(Waiting::stored).toArray(CompletableFuture[]::new));
     }
 
-    /** What readers need for them: the points, and once for each checkpoint their series and their tails. */
+    /** What readers need for them: the points and their runs, and once for each checkpoint their series and their tails. */
     private long weight(List<StoredPoint> points) {
         long weight = (long) Tail.POINT_WEIGHT * points.size();
+        StoredPoint last = null;
         for (StoredPoint point : points) {
             String series = Series.tagsOf(point.series());
-            weight += counted.add(series.hashCode()) ? Tail.weight(series) : 0;
-            weight += counted.add(Objects.hash(point.metric(), point.bucket())) ? Tail.WEIGHT : 0;
+            weight += counted.add(series.hashCode()) ? SeriesIds.weight(series) : 0;
+            if (last == null || last.atMs() != point.atMs()) {
+                weight += Tail.RUN_WEIGHT;
+                weight += counted.add(Objects.hash(point.metric(), point.bucket())) ? Tail.WEIGHT : 0;
+            }
+            last = point;
         }
         return weight;
     }

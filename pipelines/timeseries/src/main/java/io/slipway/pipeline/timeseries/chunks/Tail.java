@@ -1,24 +1,42 @@
 package io.slipway.pipeline.timeseries.chunks;
 
+import io.slipway.pipeline.timeseries.core.Listing;
 import io.slipway.pipeline.timeseries.core.Value;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.buffer.BufferBitSetUtil;
 
-/** Points of one track and bucket from the shared log, in memory. Thread-safe. */
+/**
+ * Points of one track and bucket from the shared log, in memory. Neighbours with the same version and time are a run,
+ * which keeps both once. Thread-safe.
+ */
 final class Tail {
-    /** The approximate memory for a point. */
-    static final int POINT_WEIGHT = 32;
+    /** The approximate memory for a point, with the room to grow. */
+    static final int POINT_WEIGHT = 16;
+
+    /** The same for a run. */
+    static final int RUN_WEIGHT = 24;
 
     /** The same for an empty tail and its place. */
     static final int WEIGHT = 256;
 
-    /** The version, the time and the bits of the value of each point. */
+    /** The version, the time and the first point of each run. */
     private static final int FIELDS = 3;
 
-    private long[] numbers = new long[0];
-    private String[] series = new String[0];
-    private boolean[] whole = new boolean[0];
+    private final SeriesIds ids;
+    private long[] runs = new long[0];
+    private int runCount;
+
+    /** For each point twice the id of its series, plus one if its value is a whole number. */
+    private int[] series = new int[0];
+
+    private long[] values = new long[0];
     private int size;
     private long first = Long.MAX_VALUE;
     private long last;
@@ -26,34 +44,47 @@ final class Tail {
     /** Entries of different writers come in any order. */
     private boolean ordered = true;
 
-    /** The approximate memory for the text of a series, which all tails share. */
-    static int weight(String series) {
-        return 96 + series.length();
+    Tail(SeriesIds ids) {
+        this.ids = ids;
     }
 
-    synchronized void add(long version, String of, long atMs, Value value) {
-        if (size == series.length) {
-            int length = size + size / 4 + 4;
-            numbers = Arrays.copyOf(numbers, FIELDS * length);
-            series = Arrays.copyOf(series, length);
-            whole = Arrays.copyOf(whole, length);
+    /** Returns the weight that the point adds, without that of its series. */
+    int add(long version, String of, long atMs, Value value) {
+        return add(version, ids.idOf(of), atMs, value);
+    }
+
+    private synchronized int add(long version, int id, long atMs, Value value) {
+        int at = FIELDS * runCount;
+        boolean newRun = at == 0 || runs[at - FIELDS] != version || runs[at - FIELDS + 1] != atMs;
+        if (newRun) {
+            runs = at < runs.length ? runs : Arrays.copyOf(runs, FIELDS * grown(runCount));
+            runs[at] = version;
+            runs[at + 1] = atMs;
+            runs[at + 2] = size;
+            runCount++;
+            ordered &= version >= last;
+            first = Math.min(first, version);
+            last = Math.max(last, version);
         }
-        numbers[FIELDS * size] = version;
-        numbers[FIELDS * size + 1] = atMs;
-        numbers[FIELDS * size + 2] =
+        if (size == series.length) {
+            series = Arrays.copyOf(series, grown(size));
+            values = Arrays.copyOf(values, grown(size));
+        }
+        series[size] = 2 * id + (value instanceof Value.Whole ? 1 : 0);
+        values[size++] =
                 value instanceof Value.Whole exact ? exact.number() : Double.doubleToRawLongBits(value.asDouble());
-        whole[size] = value instanceof Value.Whole;
-        series[size++] = of;
-        ordered &= version >= last;
-        first = Math.min(first, version);
-        last = Math.max(last, version);
+        return POINT_WEIGHT + (newRun ? RUN_WEIGHT : 0);
+    }
+
+    private static int grown(int length) {
+        return length + length / 4 + 4;
     }
 
     /** The first and last of its versions up to a limit; null if it has none. */
     synchronized @Nullable Versions versions(long limit) {
         long to = last <= limit ? last : first;
-        for (int i = 0; last > limit && i < size; i++) {
-            to = numbers[FIELDS * i] <= limit ? Math.max(to, numbers[FIELDS * i]) : to;
+        for (int run = 0; last > limit && run < runCount; run++) {
+            to = runs[FIELDS * run] <= limit ? Math.max(to, runs[FIELDS * run]) : to;
         }
         return size == 0 || first > limit ? null : new Versions(first, to);
     }
@@ -62,7 +93,7 @@ final class Tail {
     Replay replay(Versions versions, SeriesFilter filter) {
         Replay replay;
         synchronized (this) {
-            replay = new Replay(numbers, series, whole, size, ordered);
+            replay = new Replay();
         }
         replay.select(versions, filter);
         return replay;
@@ -75,52 +106,75 @@ final class Tail {
     }
 
     /** Passes points in the order of their versions. It needs no lock, because a tail only grows. Not thread-safe. */
-    static final class Replay {
-        private final long[] numbers;
-        private final String[] series;
-        private final boolean[] whole;
-        private final int size;
-        private final boolean ordered;
-        private int[] selected = new int[16];
-        private int count;
+    final class Replay {
+        private final long[] knownRuns = runs;
+        private final int knownRunCount = runCount;
+        private final int[] knownSeries = series;
+        private final long[] knownValues = values;
+        private final int knownSize = size;
+        private final boolean knownOrdered = ordered;
+        private int[] selected = {};
+        private IntPredicate wanted = id -> false;
         private int next;
 
-        private Replay(long[] numbers, String[] series, boolean[] whole, int size, boolean ordered) {
-            this.numbers = numbers;
-            this.series = series;
-            this.whole = whole;
-            this.size = size;
-            this.ordered = ordered;
+        private void select(Versions versions, SeriesFilter filter) {
+            IntStream found = IntStream.range(0, knownRunCount)
+                    .filter(run -> version(run) >= versions.from()
+                            && version(run) <= versions.to()
+                            && filter.overlaps(time(run), time(run)));
+            selected = knownOrdered
+                    ? found.toArray()
+                    : found.boxed()
+                            .sorted(Comparator.comparingLong(this::version))
+                            .mapToInt(run -> run)
+                            .toArray();
+            if (selected.length > 0) {
+                wanted = ids.select(filter);
+            }
         }
 
-        private void select(Versions versions, SeriesFilter filter) {
-            for (int i = 0; i < size; i++) {
-                long version = numbers[FIELDS * i];
-                long atMs = numbers[FIELDS * i + 1];
-                if (version >= versions.from() && version <= versions.to() && filter.accepts(series[i], atMs, atMs)) {
-                    selected = count == selected.length ? Arrays.copyOf(selected, 2 * count) : selected;
-                    selected[count++] = i;
-                }
-            }
-            if (!ordered) {
-                selected = Arrays.stream(selected, 0, count)
-                        .boxed()
-                        .sorted(Comparator.comparingLong(i -> numbers[FIELDS * i]))
-                        .mapToInt(i -> i)
-                        .toArray();
-            }
+        private long version(int run) {
+            return knownRuns[FIELDS * run];
+        }
+
+        private long time(int run) {
+            return knownRuns[FIELDS * run + 1];
+        }
+
+        private int start(int run) {
+            return run == knownRunCount ? knownSize : (int) knownRuns[FIELDS * run + 2];
         }
 
         /** Passes the next points, up to a version. */
         void upTo(long version, Reader reader) {
-            for (; next < count && numbers[FIELDS * selected[next]] <= version; next++) {
-                int i = selected[next];
-                long bits = numbers[FIELDS * i + 2];
-                reader.accept(
-                        series[i],
-                        numbers[FIELDS * i + 1],
-                        whole[i] ? new Value.Whole(bits) : new Value.Real(Double.longBitsToDouble(bits)));
+            IntFunction<String> texts = ids.texts();
+            for (; next < selected.length && version(selected[next]) <= version; next++) {
+                int run = selected[next];
+                for (int i = start(run), end = start(run + 1); i < end; i++) {
+                    if (wanted.test(knownSeries[i] >> 1)) {
+                        reader.accept(texts.apply(knownSeries[i] >> 1), time(run), value(i));
+                    }
+                }
             }
+        }
+
+        private Value value(int point) {
+            return (knownSeries[point] & 1) == 1
+                    ? new Value.Whole(knownValues[point])
+                    : new Value.Real(Double.longBitsToDouble(knownValues[point]));
+        }
+
+        /** Passes each series of its points once. */
+        void forEachSeries(Consumer<String> found) {
+            var present = new BitSet();
+            for (int run : selected) {
+                for (int i = start(run), end = start(run + 1); i < end; i++) {
+                    if (wanted.test(knownSeries[i] >> 1)) {
+                        present.set(knownSeries[i] >> 1);
+                    }
+                }
+            }
+            present.stream().mapToObj(ids.texts()).forEach(found);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.core;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -13,6 +14,13 @@ public interface PointSource {
      * have none in its time.
      */
     Set<String> series(Track track, Selection selection);
+
+    /** The names or values of the tags of {@link #series}. */
+    default Set<String> list(Track track, Selection selection, Listing listing) {
+        Set<String> found = new HashSet<>();
+        series(track, selection).forEach(series -> listing.of(series, found::add));
+        return found;
+    }
 
     /** The buckets between two times that have or had points, the earliest first. */
     List<Bucket> buckets(Track track, long startMs, long endMs);

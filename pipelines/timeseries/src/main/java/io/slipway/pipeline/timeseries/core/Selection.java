@@ -1,12 +1,13 @@
 package io.slipway.pipeline.timeseries.core;
 
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The points between two times, both inclusive, of the series whose tags match {@code filter}. */
+/** The points between two times, both inclusive, of the series whose tags match a filter. See {@link TagFilter}. */
 public record Selection(long startMs, long endMs, Predicate<Tags> filter) {
     /** Matches every series, whose tags then need not be parsed. */
-    public static final Predicate<Tags> ANY_SERIES = tags -> true;
+    public static final Predicate<Tags> ANY_SERIES = new TagFilter(List.of());
 
     /** All points. */
     public static final Selection ALL = new Selection(Point.YEAR_1_MS, Point.YEAR_10000_MS, ANY_SERIES);

@@ -1,11 +1,10 @@
 package io.slipway.pipeline.timeseries.core;
 
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -87,15 +86,32 @@ public final class Tags implements Comparable<Tags> {
             return NONE;
         }
         var found = new TreeMap<String, String>();
-        for (String pair : split(text, ',')) {
-            List<String> sides = split(pair, '=');
-            if (sides.size() != 2) {
-                throw new IllegalArgumentException(
-                        "tags '" + text + "': expected name=value pairs joined with commas, got '" + pair + "'");
-            }
-            found.put(unescape(sides.get(0)), unescape(sides.get(1)));
-        }
+        forEach(text, found::put);
         return new Tags(found);
+    }
+
+    /** Passes the names and values that {@link #parse} would find, and throws the same. */
+    public static void forEach(String text, BiConsumer<String, String> tags) {
+        int from = 0;
+        int sign = 0;
+        int signs = 0;
+        for (int i = 0; i <= text.length() && !text.isEmpty(); i++) {
+            char c = i == text.length() ? ',' : text.charAt(i);
+            if (c == '\\' && i + 1 < text.length()) {
+                i++;
+            } else if (c == '=') {
+                sign = i;
+                signs++;
+            } else if (c == ',') {
+                if (signs != 1) {
+                    throw new IllegalArgumentException("tags '" + text
+                            + "': expected name=value pairs joined with commas, got '" + text.substring(from, i) + "'");
+                }
+                tags.accept(unescape(text.substring(from, sign)), unescape(text.substring(sign + 1, i)));
+                from = i + 1;
+                signs = 0;
+            }
+        }
     }
 
     /** Passes each name in a result of {@link #text} to {@code names}, without parsing the values. */
@@ -120,7 +136,7 @@ public final class Tags implements Comparable<Tags> {
     public static String escaped(String text) {
         var out = new StringBuilder();
         escapeTo(out, text);
-        return out.toString();
+        return out.length() == text.length() ? text : out.toString();
     }
 
     /** Returns the value of a tag in a result of {@link #text}, both escaped; null if there is none. */
@@ -233,22 +249,5 @@ public final class Tags implements Comparable<Tags> {
             out.append(c == '\\' && i + 1 < text.length() ? text.charAt(++i) : c);
         }
         return out.toString();
-    }
-
-    /** Splits {@code text} at separators that are not escaped. Keeps the escapes. */
-    private static List<String> split(String text, char separator) {
-        var parts = new ArrayList<String>();
-        int from = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '\\') {
-                i++;
-            } else if (c == separator) {
-                parts.add(text.substring(from, i));
-                from = i + 1;
-            }
-        }
-        parts.add(text.substring(from));
-        return parts;
     }
 }

@@ -6,6 +6,7 @@ import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.TagFilter;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.serving.Endpoint;
@@ -52,10 +53,11 @@ public final class ExportApi implements Endpoint {
      * @param tags points need these tags
      */
     private record Wanted(List<String> metrics, long startMs, long endMs, SortedMap<String, String> tags) {
-        boolean mayMatch(Tags series, Layout layout) {
-            return tags.entrySet().stream()
-                    .allMatch(tag ->
-                            !layout.isSeriesTag(tag.getKey()) || tag.getValue().equals(series.get(tag.getKey())));
+        TagFilter onSeries(Layout layout) {
+            return new TagFilter(tags.entrySet().stream()
+                    .filter(tag -> layout.isSeriesTag(tag.getKey()))
+                    .map(tag -> TagFilter.Condition.oneOf(tag.getKey(), List.of(tag.getValue()), false))
+                    .toList());
         }
 
         boolean matches(Tags all) {
@@ -128,12 +130,14 @@ public final class ExportApi implements Endpoint {
     private Map<String, String> tagColumns(Wanted selection) {
         Set<String> names = new TreeSet<>();
         for (String metric : selection.metrics()) {
-            Layout layout = store.layouts().of(metric);
+            Track track = Track.pointsOf(metric);
+            var wanted = new Selection(
+                    selection.startMs(),
+                    selection.endMs(),
+                    selection.onSeries(store.layouts().of(metric)));
             Set<Long> known = new TreeSet<>();
-            var stored =
-                    new Selection(selection.startMs(), selection.endMs(), series -> selection.mayMatch(series, layout));
-            for (Bucket bucket : store.buckets(metric, selection.startMs(), selection.endMs())) {
-                store.storage().scan(Track.pointsOf(metric), stored.in(bucket)).forEach((series, chunk) -> {
+            for (Bucket bucket : store.buckets(metric, wanted.startMs(), wanted.endMs())) {
+                store.storage().scan(track, wanted.in(bucket)).forEach((series, chunk) -> {
                     names.addAll(series.values().keySet());
                     Points points = chunk.hasDetails() ? chunk.points() : null;
                     for (int i = 0; points != null && i < points.size(); i++) {
@@ -167,7 +171,7 @@ public final class ExportApi implements Endpoint {
                         metric,
                         selection.startMs(),
                         selection.endMs(),
-                        series -> selection.mayMatch(series, layout),
+                        selection.onSeries(layout),
                         (series, detail, atMs, value) -> {
                             Tags tags = detail.isEmpty() ? series : series.merge(Tags.parse(detail));
                             if (selection.matches(tags)) {

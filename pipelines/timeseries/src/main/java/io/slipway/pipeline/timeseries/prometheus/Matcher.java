@@ -2,7 +2,8 @@ package io.slipway.pipeline.timeseries.prometheus;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.TagFilter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +37,10 @@ record Matcher(String label, String text, @Nullable Pattern pattern, boolean neg
                 || (negated ? matches(stored) && matches(shown) : matches(stored) || matches(shown));
     }
 
-    /** Whether tags match; a condition on the name of the metric is ignored. */
-    boolean matches(Tags tags) {
-        String value = tags.get(label);
-        return label.equals(WriteMessage.NAME) || matches(value == null ? "" : value);
+    /** As a condition on the tags of a series. */
+    TagFilter.Condition onTag() {
+        return pattern == null && !negated
+                ? TagFilter.Condition.oneOf(label, List.of(text), matches(""))
+                : TagFilter.Condition.matching(label, this::matches, matches(""));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.slipway.pipeline.timeseries.aggregation.Allowance;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
+import io.slipway.pipeline.timeseries.core.Listing;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -21,6 +22,7 @@ import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -183,8 +185,14 @@ public final class PrometheusApi implements Endpoint {
         }
     }
 
-    /** Passes the series that match one of {@code match[]} to {@code consumer}, without reading points. */
-    private void forEachSeries(Request request, StoreSource source, BiConsumer<String, Tags> consumer) {
+    /** Reads the series of a selector between two times. */
+    @FunctionalInterface
+    private interface SelectorReader {
+        void read(Selector selector, long startMs, long endMs);
+    }
+
+    /** Passes each {@code match[]}, or else a selector of all series, with the times of the request. */
+    private static void forEachMatch(Request request, StoreSource source, SelectorReader reader) {
         List<String> matches = request.parameters().getOrDefault("match[]", List.of());
         List<Selector> selectors = (matches.isEmpty() ? List.of("{__name__=~\".+\"}") : matches)
                 .stream()
@@ -192,7 +200,11 @@ public final class PrometheusApi implements Endpoint {
                         .toList();
         long start = time(request, "start", QueryJson.FIRST_MS);
         long end = time(request, "end", QueryJson.LAST_MS);
-        selectors.forEach(selector -> source.forEachSeries(selector, start, end, consumer));
+        selectors.forEach(selector -> reader.read(selector, start, end));
+    }
+
+    private static void list(Request request, StoreSource source, Listing listing, BiConsumer<String, String> found) {
+        forEachMatch(request, source, (selector, start, end) -> source.list(selector, start, end, listing, found));
     }
 
     private static List<?> limited(Request request, Set<?> all) {
@@ -207,10 +219,14 @@ public final class PrometheusApi implements Endpoint {
     private Set<String> labels(Request request) {
         StoreSource source = source(request);
         Set<String> names = new TreeSet<>();
-        forEachSeries(
+        list(
                 request,
                 source,
-                (metric, tags) -> names.addAll(source.labelsOf(metric, tags).keySet()));
+                Listing.NAMES,
+                (metric, tag) -> names.add(
+                        tag.equals(Listing.SOME_SERIES)
+                                ? WriteMessage.NAME
+                                : source.labels().shown(tag)));
         return names;
     }
 
@@ -218,14 +234,17 @@ public final class PrometheusApi implements Endpoint {
         String path = request.path();
         StoreSource source = source(request);
         String label = source.labels().stored(path.substring(LABEL.length(), path.length() - VALUES.length()));
-        Set<String> values = new TreeSet<>();
-        forEachSeries(request, source, (metric, tags) -> {
-            String value = label.equals(WriteMessage.NAME) ? source.metrics().shown(metric) : tags.get(label);
-            if (value != null) {
-                values.add(value);
-            }
-        });
-        return values;
+        Set<String> values = new HashSet<>();
+        if (label.equals(WriteMessage.NAME)) {
+            list(
+                    request,
+                    source,
+                    Listing.NAMES,
+                    (metric, tag) -> values.add(source.metrics().shown(metric)));
+        } else {
+            list(request, source, new Listing(label), (metric, value) -> values.add(value));
+        }
+        return new TreeSet<>(values);
     }
 
     private Set<Map<String, String>> series(Request request) {
@@ -234,10 +253,11 @@ public final class PrometheusApi implements Endpoint {
         }
         Set<Map<String, String>> all = new java.util.LinkedHashSet<>();
         StoreSource source = source(request);
-        forEachSeries(request, source, (metric, tags) -> {
+        BiConsumer<String, Tags> found = (metric, tags) -> {
             all.add(source.labelsOf(metric, tags));
             source.allowance().check(all.size(), all::stream);
-        });
+        };
+        forEachMatch(request, source, (selector, start, end) -> source.forEachSeries(selector, start, end, found));
         return all;
     }
 

@@ -5,10 +5,12 @@ import io.slipway.pipeline.timeseries.aggregation.History;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
+import io.slipway.pipeline.timeseries.core.Listing;
 import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.TagFilter;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Track;
 import java.util.List;
@@ -98,6 +100,16 @@ final class StoreSource implements Expression.Source {
                 }));
     }
 
+    /** Passes each metric that matches with the stored names or the values of the tags of its matching series. */
+    void list(Expression.Selector selector, long startMs, long endMs, Listing listing, BiConsumer<String, String> to) {
+        Selection selection = selection(selector, startMs, endMs);
+        History history = history();
+        readers.forEach(matching(selector), metric -> history.list(metric, selection, listing), (metric, all) -> {
+            allowance.read(all.size());
+            all.forEach(found -> to.accept(metric, found));
+        });
+    }
+
     /** The labels of a series, with its name. */
     Map<String, String> labelsOf(String metric, Tags tags) {
         Map<String, String> series = new TreeMap<>();
@@ -128,12 +140,8 @@ final class StoreSource implements Expression.Source {
     private static Selection selection(Expression.Selector selector, long startMs, long endMs) {
         var onTags = selector.matchers().stream()
                 .filter(matcher -> !matcher.label().equals(WriteMessage.NAME))
+                .map(Matcher::onTag)
                 .toList();
-        return new Selection(
-                startMs,
-                endMs,
-                onTags.isEmpty()
-                        ? Selection.ANY_SERIES
-                        : tags -> onTags.stream().allMatch(matcher -> matcher.matches(tags)));
+        return new Selection(startMs, endMs, new TagFilter(onTags));
     }
 }

@@ -12,6 +12,7 @@ import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.core.TagFilter;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Track;
 import io.slipway.pipeline.timeseries.core.Value;
@@ -44,11 +45,8 @@ public final class PointRemover {
 
     /** Deletes the points that {@code query} matches. */
     void remove(MetricQuery query) {
-        boolean allSeries = query.tags().isEmpty();
-        remove(
-                query.metric(),
-                new Selection(query.startMs(), query.endMs(), allSeries ? Selection.ANY_SERIES : query::matches));
-        if (!allSeries) {
+        remove(query.metric(), new Selection(query.startMs(), query.endMs(), TagFilter.oneOf(query.tags(), false)));
+        if (!query.tags().isEmpty()) {
             remove(
                     query.metric(),
                     new Selection(

@@ -15,6 +15,7 @@ import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.MemoryTables;
 import io.slipway.pipeline.timeseries.testing.PlainMap;
 import java.lang.reflect.Proxy;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -98,6 +99,20 @@ class SharedLogTest {
 
         assertThat(accesses).containsOnlyOnce("appendShared").hasSizeLessThanOrEqualTo(3);
         assertThat(countAll(reader)).isEqualTo(400);
+    }
+
+    @Test
+    void aScrapeOfManySeriesGoesToTheSharedLogInEntriesOfLimitedSize() {
+        var random = new Random(2);
+        List<StoredPoint> scrape = IntStream.range(0, 25_000)
+                .mapToObj(i -> Tags.parse("id=" + new BigInteger(800, random).toString(36)))
+                .map(tags -> StoredPoint.read("m", tags, "", 1, Value.of(1)))
+                .toList();
+        assertThat(writer.write(PlainMap.TRACK, scrape)).isCompleted();
+
+        assertThat(accesses).doesNotContain("append");
+        assertThat(tables.sharedEntries()).isGreaterThan(3);
+        assertThat(countAll(reader)).isEqualTo(25_000);
     }
 
     @Test
@@ -205,7 +220,7 @@ class SharedLogTest {
         IntStream.range(0, 200).forEach(atMs -> busy.write(scrape(10, atMs)));
 
         assertThat(new SharedReader(tables, InstantSource.system()).view().weight())
-                .isBetween(40_000L, 50_000L);
+                .isBetween(50_000L, 60_000L);
         assertThat(countAll(reader.forQuery())).isEqualTo(2000);
 
         round(HOUR);

@@ -2,6 +2,7 @@ package io.slipway.pipeline.timeseries.chunks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.pipeline.timeseries.core.Listing;
 import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
@@ -152,6 +153,8 @@ class StoragePropertyTest {
             succeeds(() -> compareOthers(program()));
         } else if (choice < 9) {
             change(changes.next(series));
+        } else if (choice == 9) {
+            compareListing(series);
         } else {
             Selection selection = changes.selection(series);
             compared += succeeds(() -> assertThat(PlainMap.read(
@@ -164,6 +167,13 @@ class StoragePropertyTest {
                     : 0;
         }
         free.addAll(series);
+    }
+
+    private void compareListing(List<String> series) {
+        var selection = new Selection(COMPARED.startMs(), COMPARED.endMs(), changes.filter(series));
+        Listing listing = random.nextBoolean() ? Listing.NAMES : new Listing("s");
+        succeeds(() -> assertThat(storage().forQuery().list(PlainMap.TRACK, selection, listing))
+                .isEqualTo(model.expected(selection, listing)));
     }
 
     private void writeBusySeries() {

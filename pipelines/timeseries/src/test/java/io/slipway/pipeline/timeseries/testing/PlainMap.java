@@ -5,6 +5,7 @@ import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Deletion;
+import io.slipway.pipeline.timeseries.core.Listing;
 import io.slipway.pipeline.timeseries.core.PointSource;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
@@ -54,6 +55,14 @@ public final class PlainMap implements Storage, RowStorage {
         return selected(TRACK, selection)
                 .map(one -> List.<Object>of(Series.tagsOf(one.series()), one.atMs(), one.detail(), one.value()))
                 .toList();
+    }
+
+    /** What {@link PointSource#list} should return for a selection of whole buckets. */
+    public Set<String> expected(Selection selection, Listing listing) {
+        Set<String> found = new HashSet<>();
+        selected(TRACK, selection)
+                .forEach(one -> listing.of(Series.tagsOf(one.series()), found::add));
+        return found;
     }
 
     private Stream<StoredPoint> selected(Track track, Selection selection) {

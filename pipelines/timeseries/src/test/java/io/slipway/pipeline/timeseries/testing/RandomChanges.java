@@ -6,12 +6,16 @@ import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.Storage;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
+import io.slipway.pipeline.timeseries.core.TagFilter;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Invents writes and deletions of {@link PlainMap#TRACK} that often meet, in two buckets around 1970. */
 public final class RandomChanges {
@@ -52,7 +56,21 @@ public final class RandomChanges {
     /** Some times of these series. */
     public Selection selection(List<String> series) {
         long startMs = time() - 50_000;
-        return new Selection(startMs, startMs + random.nextInt(300_000), tags -> series.contains(tags.text()));
+        return new Selection(startMs, startMs + random.nextInt(300_000), filter(series));
+    }
+
+    /** Matches these series, in one of the ways that a store treats differently. */
+    public Predicate<Tags> filter(List<String> series) {
+        List<String> values = series.stream()
+                .map(text -> Tags.parse(text).get("s"))
+                .filter(Objects::nonNull)
+                .toList();
+        boolean events = values.size() < series.size();
+        return switch (random.nextInt(3)) {
+            case 0 -> tags -> series.contains(tags.text());
+            case 1 -> TagFilter.oneOf(Map.of("s", values), events);
+            default -> new TagFilter(List.of(TagFilter.Condition.matching("s", values::contains, events)));
+        };
     }
 
     private long time() {
