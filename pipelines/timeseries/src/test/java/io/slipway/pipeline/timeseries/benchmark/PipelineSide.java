@@ -1,5 +1,7 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
+import java.util.Comparator;
+import java.util.Collections;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.slipway.pipeline.timeseries.testing.CassandraServer;
@@ -87,7 +89,7 @@ final class PipelineSide extends Side {
     /** Those in the newest release of the package, with the defaults of its options. */
     private static List<String> jvmOptions(String main) throws IOException {
         Path releases = Checkout.path("universe-packages/packages/T/timeseries");
-        Path newest = releases.resolve(Integer.toString(releases.toFile().list().length - 1));
+        Path newest = releases.resolve(Collections.max(List.of(releases.toFile().list()), Comparator.comparing(Integer::valueOf)));
         JsonNode schema =
                 new JsonMapper().readTree(newest.resolve("config.json").toFile());
         String options = Pattern.compile("exec java (.*) -cp \\S+ " + main)
