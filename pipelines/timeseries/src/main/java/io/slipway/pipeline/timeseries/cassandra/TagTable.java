@@ -39,14 +39,15 @@ final class TagTable {
                 rows.computeIfAbsent(tag, key -> new ArrayList<>()).add(value);
             }
         };
-        Set<String> series = new HashSet<>();
+        StoredPoint last = null;
         for (StoredPoint point : points) {
-            if (series.add(point.series()) && isNew.test(Tags.hash(Series.tagsOf(point.series())))) {
-                Series.parse(point.series()).tags().values().forEach(row.andThen((tag, value) -> row.accept(tag, "")));
+            if (!point.isBeside(last) && isNew.test(Tags.hash(Series.tagsOf(point.series())))) {
+                Series.parse(point.series()).tags().forEach(row.andThen((tag, value) -> row.accept(tag, "")));
             }
             if (!point.detail().isEmpty() && isNew.test(point.detailNames())) {
                 Tags.forEachName(point.detail(), tag -> row.accept(tag, ""));
             }
+            last = point;
         }
         return write(rows).thenRun(() -> added.forEach(written::add));
     }

@@ -35,18 +35,18 @@ public record Point(String metric, Tags tags, long atMs, Value value) {
     }
 
     private static void check(String metric, Tags tags) {
-        if (tags.values().isEmpty()) {
+        if (tags.size() == 0) {
             throw new IllegalArgumentException("metric " + metric + " has no tags, expected at least one");
         }
         int length = 0;
-        for (var tag : tags.values().entrySet()) {
-            if (tag.getKey().isEmpty()) {
+        for (int i = 0; i < tags.size(); i++) {
+            if (tags.name(i).isEmpty()) {
                 throw new IllegalArgumentException("a tag name is empty, expected a name");
             }
-            if (tag.getValue().isEmpty()) {
-                throw new IllegalArgumentException("tag " + tag.getKey() + " is empty, expected a value");
+            if (tags.value(i).isEmpty()) {
+                throw new IllegalArgumentException("tag " + tags.name(i) + " is empty, expected a value");
             }
-            length += tag.getKey().length() + tag.getValue().length();
+            length += tags.name(i).length() + tags.value(i).length();
         }
         if (length > MAX_TAGS) {
             throw new IllegalArgumentException(

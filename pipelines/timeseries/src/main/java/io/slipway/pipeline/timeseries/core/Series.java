@@ -12,7 +12,7 @@ public record Series(String metric, Tags tags) {
 
     /** The text for {@link #parse}. */
     public String text() {
-        var out = new StringBuilder();
+        var out = new StringBuilder(metric.length() + tags.text().length() + 2);
         Tags.escapeTo(out, metric);
         return out.append('{').append(tags.text()).append('}').toString();
     }

@@ -46,23 +46,17 @@ public record StoredPoint(
 
     /** Adds the keys to {@code point}. */
     public static StoredPoint of(Point point, Layouts layouts) {
-        var series = new StringBuilder(64);
-        Tags.escapeTo(series, point.metric());
-        series.append('{');
-        int open = series.length();
-        var detail = new StringBuilder();
+        Series series = Series.of(point, layouts);
         Layout layout = layouts.of(point.metric());
-        for (var tag : point.tags().values().entrySet()) {
-            boolean inSeries = layout.isSeriesTag(tag.getKey());
-            append(inSeries ? series : detail, inSeries ? open : 0, tag.getKey(), tag.getValue());
-        }
-        series.append('}');
+        String detail = series.tags().size() == point.tags().size()
+                ? ""
+                : point.tags().filter(name -> !layout.isSeriesTag(name)).text();
         return new StoredPoint(
                 point.metric(),
-                series.toString(),
+                series.text(),
                 Bucket.of(point.atMs()),
                 point.atMs(),
-                detail.toString(),
+                detail,
                 Tags.hashOfNames(detail),
                 point.value());
     }
@@ -82,14 +76,5 @@ public record StoredPoint(
     /** The approximate size of this row on the wire. */
     public int sizeBytes() {
         return detail.length() + ROW_BYTES;
-    }
-
-    private static void append(StringBuilder out, int start, String name, String value) {
-        if (out.length() > start) {
-            out.append(',');
-        }
-        Tags.escapeTo(out, name);
-        out.append('=');
-        Tags.escapeTo(out, value);
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.core;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -20,60 +21,144 @@ public final class Tags implements Comparable<Tags> {
     private static final long HASH_FACTOR = 0x100000001b3L;
 
     /** No tags. */
-    public static final Tags NONE = owning(new TreeMap<>());
+    public static final Tags NONE = new Tags(new String[0]);
 
-    private final SortedMap<String, String> values;
+    /** Names and values in turn. Most tags are written and dropped, so the other two forms are made when needed. */
+    private final String[] pairs;
 
-    private Tags(SortedMap<String, String> values) {
-        this.values = Collections.unmodifiableSortedMap(values);
+    private @Nullable String text;
+    private @Nullable SortedMap<String, String> values;
+
+    private Tags(String[] pairs) {
+        this.pairs = pairs;
     }
 
-    /** Creates tags without copying {@code values}; the caller must not change it afterwards. */
-    static Tags owning(SortedMap<String, String> values) {
-        return new Tags(values);
+    /** Collects tags in any order, fastest if it is that of their names. Not thread-safe. */
+    public static final class Builder {
+        private String[] pairs = new String[16];
+        private int length;
+
+        /** Adds a tag. Returns false if it replaces one with this name. */
+        public boolean put(String name, String value) {
+            int at = length;
+            while (at > 0 && pairs[at - 2].compareTo(name) >= 0) {
+                at -= 2;
+            }
+            boolean isNew = at == length || !pairs[at].equals(name);
+            if (isNew) {
+                pairs = length < pairs.length ? pairs : Arrays.copyOf(pairs, 2 * length);
+                System.arraycopy(pairs, at, pairs, at + 2, length - at);
+                length += 2;
+            }
+            pairs[at] = name;
+            pairs[at + 1] = value;
+            return isNew;
+        }
+
+        /** The number of tags. */
+        public int size() {
+            return length / 2;
+        }
+
+        /** The tags so far. */
+        public Tags build() {
+            return new Tags(Arrays.copyOf(pairs, length));
+        }
+    }
+
+    /** The number of tags. */
+    int size() {
+        return pairs.length / 2;
+    }
+
+    /** The name of one of them, in their order. */
+    String name(int index) {
+        return pairs[2 * index];
+    }
+
+    String value(int index) {
+        return pairs[2 * index + 1];
     }
 
     /** Names and values, sorted by name. Unmodifiable. */
     public SortedMap<String, String> values() {
-        return values;
+        SortedMap<String, String> known = values;
+        if (known == null) {
+            var all = new TreeMap<String, String>();
+            forEach(all::put);
+            known = Collections.unmodifiableSortedMap(all);
+            values = known;
+        }
+        return known;
+    }
+
+    /** Passes the names and values in their order. */
+    public void forEach(BiConsumer<String, String> tags) {
+        for (int i = 0; i < size(); i++) {
+            tags.accept(name(i), value(i));
+        }
     }
 
     /** The tags of a map. */
     public static Tags of(Map<String, String> values) {
-        return new Tags(new TreeMap<>(values));
+        var tags = new Builder();
+        (values instanceof SortedMap ? values : new TreeMap<>(values)).forEach(tags::put);
+        return tags.build();
     }
 
     /** The value of the tag {@code name}, or null if there is none. */
     public @Nullable String get(String name) {
-        return values.get(name);
+        for (int i = 0; i < size(); i++) {
+            if (name(i).equals(name)) {
+                return value(i);
+            }
+        }
+        return null;
     }
 
     /** Returns the tags whose names match {@code filter}. */
     public Tags filter(Predicate<String> filter) {
-        var some = new TreeMap<>(values);
-        some.keySet().removeIf(filter.negate());
-        return new Tags(some);
+        int kept = 0;
+        while (kept < size() && filter.test(name(kept))) {
+            kept++;
+        }
+        if (kept == size()) {
+            return this;
+        }
+        var some = new Builder();
+        for (int i = 0; i < size(); i++) {
+            if (i < kept || filter.test(name(i))) {
+                some.put(name(i), value(i));
+            }
+        }
+        return some.build();
     }
 
     /** Returns these tags and those of {@code other}, which take precedence. */
     public Tags merge(Tags other) {
-        var all = new TreeMap<>(values);
-        all.putAll(other.values);
-        return new Tags(all);
+        var all = new Builder();
+        forEach(all::put);
+        other.forEach(all::put);
+        return all.build();
     }
 
     /** The text for {@link #parse}. */
     public String text() {
-        var out = new StringBuilder();
-        values.forEach((name, value) -> {
-            if (!out.isEmpty()) {
-                out.append(',');
+        String known = text;
+        if (known == null) {
+            var out = new StringBuilder(32 * size());
+            for (int i = 0; i < size(); i++) {
+                if (i > 0) {
+                    out.append(',');
+                }
+                escapeTo(out, name(i));
+                out.append('=');
+                escapeTo(out, value(i));
             }
-            escapeTo(out, name);
-            out.append('=');
-            escapeTo(out, value);
-        });
-        return out.toString();
+            known = out.toString();
+            text = known;
+        }
+        return known;
     }
 
     /**
@@ -82,12 +167,9 @@ public final class Tags implements Comparable<Tags> {
      * @throws IllegalArgumentException if {@code text} has another format
      */
     public static Tags parse(String text) {
-        if (text.isEmpty()) {
-            return NONE;
-        }
-        var found = new TreeMap<String, String>();
+        var found = new Builder();
         forEach(text, found::put);
-        return new Tags(found);
+        return found.build();
     }
 
     /** Passes the names and values that {@link #parse} would find, and throws the same. */
@@ -210,12 +292,12 @@ public final class Tags implements Comparable<Tags> {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return this == other || (other instanceof Tags tags && values.equals(tags.values));
+        return this == other || (other instanceof Tags tags && Arrays.equals(pairs, tags.pairs));
     }
 
     @Override
     public int hashCode() {
-        return values.hashCode();
+        return Arrays.hashCode(pairs);
     }
 
     @Override

@@ -32,6 +32,9 @@ import java.util.regex.Pattern;
 final class LineProtocol {
     private static final int MAX_PROBLEMS = 20;
 
+    /** No point has room for more, and sorting them would take long. */
+    private static final int MAX_TAGS = Point.MAX_TAGS / 2;
+
     /** As in {@code path=C:\,host=c}, where a backslash at the end of a value escapes the comma before a tag. */
     private static final Pattern SWALLOWED_TAG = Pattern.compile("\\\\,[^=\\\\]+=");
 
@@ -197,31 +200,34 @@ final class LineProtocol {
     private void readHead() {
         int from = at;
         head = "";
-        measurement = name(", ", "measurement", "");
-        var found = new TreeMap<String, String>();
+        measurement = name(false, "measurement", "");
+        var found = new Tags.Builder();
         while (!isAtEnd() && text.charAt(at) == ',') {
             at++;
-            String name = name("=, ", "tag", "");
+            String name = name(true, "tag", "");
             expect('=', "after tag ", name);
             int start = at;
-            String value = name(", ", "value of tag ", name);
+            String value = name(false, "value of tag ", name);
             if (value.indexOf(',') >= 0
                     && SWALLOWED_TAG.matcher(text).region(start, at).find()) {
                 throw new IllegalArgumentException("the value of tag " + name + " is '" + value
                         + "'; expected no backslash at the end of a value, and one before each '=' in it");
             }
-            if (found.put(name, value) != null) {
+            if (!found.put(name, value)) {
                 throw new IllegalArgumentException("tag " + name + " occurs twice, expected each tag once");
             }
+            if (found.size() > MAX_TAGS) {
+                throw new IllegalArgumentException("there are over " + MAX_TAGS + " tags, expected fewer");
+            }
         }
-        if (found.isEmpty()) {
+        if (found.size() == 0) {
             found.put("measurement", measurement); // each point needs a tag
         }
-        if (!database.isEmpty() && found.put(DATABASE, database) != null) {
+        if (!database.isEmpty() && !found.put(DATABASE, database)) {
             throw new IllegalArgumentException("tag " + DATABASE + " is kept for the database; give it another name");
         }
         expect(' ', "before the fields", "");
-        tags = Tags.of(found);
+        tags = found.build();
         hashOfTags = Tags.hash(tags.text());
         head = text.substring(from, at);
     }
@@ -250,20 +256,25 @@ final class LineProtocol {
         at++;
     }
 
-    /** Reads up to one of {@code ends}. A backslash escapes these, and stands for itself before other characters. */
-    private String name(String ends, String what, String of) {
-        var name = new StringBuilder();
-        while (!isAtEnd() && ends.indexOf(text.charAt(at)) < 0) {
-            char c = text.charAt(at++);
-            if (c == '\\' && !isAtEnd() && ",= ".indexOf(text.charAt(at)) >= 0) {
-                c = text.charAt(at++);
+    /** Reads up to a comma, a space or perhaps an equals sign. A backslash escapes these three, and nothing else. */
+    private String name(boolean endsAtSign, String what, String of) {
+        int from = at;
+        boolean plain = true;
+        for (; at < text.length(); at++) {
+            char c = text.charAt(at);
+            if (c == ' ' || c == ',' || c == '\n' || c == '\r' || (c == '=' && endsAtSign)) {
+                break;
             }
-            name.append(c);
+            plain &= c != '\\' && c <= Byte.MAX_VALUE;
+            at += c == '\\' && at + 1 < text.length() && ",= ".indexOf(text.charAt(at + 1)) >= 0 ? 1 : 0;
         }
-        if (name.isEmpty()) {
+        if (at == from) {
             throw new IllegalArgumentException("the " + what + of + " is empty");
         }
-        return decoded(name.toString());
+        String name = text.substring(from, at);
+        return plain
+                ? name
+                : decoded(name.replace("\\,", ",").replace("\\=", "=").replace("\\ ", " "));
     }
 
     private static String decoded(String part) {
@@ -279,7 +290,7 @@ final class LineProtocol {
     private Map<String, Value> fields(Map<String, String> texts) {
         Map<String, Value> fields = new TreeMap<>();
         while (true) {
-            String name = name("=, ", "name of a field", "");
+            String name = name(true, "name of a field", "");
             expect('=', "after field ", name);
             if (!isAtEnd() && text.charAt(at) == '"') {
                 texts.put(name, quoted(name));
