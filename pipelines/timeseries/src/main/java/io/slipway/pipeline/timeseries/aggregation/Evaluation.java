@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates a query on a stream of chunks. With an aggregator it keeps one total for each group and range, and reads
- * summaries where it can. Not thread-safe.
+ * summaries where it can. It leaves out NaN and infinities, which KairosDB's JSON cannot hold. Not thread-safe.
  */
 public final class Evaluation {
     /** Up to so many points are added one by one in the order of their times, which rounds exactly as KairosDB does. */
@@ -187,7 +187,7 @@ public final class Evaluation {
             }
             // In descending order a total has the time of its last point, which a summary of several would lose.
             boolean single = points <= EXACT_POINTS || query.descending();
-            chunk.summarize(atMs -> single ? atMs : first.rangeOf(atMs).endMs() - 1, summary -> {
+            chunk.summarizeFinite(atMs -> single ? atMs : first.rangeOf(atMs).endMs() - 1, summary -> {
                 totals.add(first.of(summary));
                 unfolded++;
             });
@@ -200,7 +200,7 @@ public final class Evaluation {
             if (before == limit && !query.descending()) {
                 return;
             }
-            Points more = chunk.points();
+            Points more = chunk.points().finite();
             int from = query.descending() ? Math.max(0, more.size() - limit) : 0;
             int to = query.descending() ? more.size() : Math.min(more.size(), limit - before);
             for (int i = from; i < to; i++) {

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 /**
  * The roll-ups of a metric for one length of intervals: metrics such as {@code power:avg_1h}, with one point at the
  * start of each interval. The count is written last, so an interval that has one is complete. The end of a series at
- * the time of a count says that the user has deleted this interval from the metric.
+ * the time of a count says that the user has deleted this interval from the metric. NaN and infinities are left
+ * out, so that one of them does not take the place of all other values of its interval.
  */
 public record RollUps(String metric, long intervalMs) {
     private static final String COUNT = ":count_";

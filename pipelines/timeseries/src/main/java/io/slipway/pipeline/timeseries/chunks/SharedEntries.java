@@ -146,7 +146,7 @@ final class SharedEntries {
                     }
                     atMs += in.signed();
                     int flags = in.size();
-                    Value value = (flags & WHOLE) != 0 ? Value.of(in.signed()) : Value.of(in.real());
+                    Value value = (flags & WHOLE) != 0 ? Value.of(in.signed()) : Value.ofAny(in.real());
                     if ((flags & WITH_ORIGIN) != 0) {
                         in.count();
                     }

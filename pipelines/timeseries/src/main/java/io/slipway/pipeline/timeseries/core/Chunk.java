@@ -48,6 +48,20 @@ public interface Chunk {
         }
     }
 
+    /** As {@link #summarize}, without the values that are NaN or infinite. */
+    default void summarizeFinite(LongUnaryOperator intervalEnd, Consumer<Summary> summaries) {
+        summarize(intervalEnd, all -> {
+            if (Double.isFinite(all.sum())) {
+                summaries.accept(all);
+                return;
+            }
+            Points finite = points().between(all.firstMs(), all.lastMs()).finite();
+            if (finite.size() > 0) {
+                summaries.accept(finite.summary(0, finite.size()));
+            }
+        });
+    }
+
     /** A chunk in memory; null if there are no points. */
     static @Nullable Chunk of(String series, Points points) {
         return points.size() == 0 ? null : new Unpacked(series, points);

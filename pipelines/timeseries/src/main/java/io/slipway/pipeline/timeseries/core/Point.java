@@ -26,7 +26,7 @@ public record Point(String metric, Tags tags, long atMs, Value value) {
             throw new IllegalArgumentException(
                     "timestamp is " + atMs + ", expected milliseconds since 1970 within the years 1 to 9999");
         }
-        check(metric, tags);
+        check(tags);
     }
 
     /** Whether {@code atMs} is a valid time for a point. */
@@ -34,10 +34,7 @@ public record Point(String metric, Tags tags, long atMs, Value value) {
         return atMs >= YEAR_1_MS && atMs < YEAR_10000_MS;
     }
 
-    private static void check(String metric, Tags tags) {
-        if (tags.size() == 0) {
-            throw new IllegalArgumentException("metric " + metric + " has no tags, expected at least one");
-        }
+    private static void check(Tags tags) {
         int length = 0;
         for (int i = 0; i < tags.size(); i++) {
             if (tags.name(i).isEmpty()) {

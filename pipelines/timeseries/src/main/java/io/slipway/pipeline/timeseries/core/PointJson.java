@@ -105,7 +105,11 @@ public final class PointJson {
                         + (name == null ? "name" : atMs == null ? "timestamp" : "value")
                         + " is missing, expected name, timestamp, value and tags");
             }
-            return new Point(name, Tags.of(tags), atMs, value);
+            var point = new Point(name, Tags.of(tags), atMs, value);
+            if (tags.isEmpty()) {
+                throw new IllegalArgumentException("metric " + name + " has no tags, expected at least one");
+            }
+            return point;
         }
 
         private void readTags(JsonParser json, JsonToken token) throws IOException {

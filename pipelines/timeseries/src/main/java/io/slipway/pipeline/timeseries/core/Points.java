@@ -69,7 +69,7 @@ public final class Points {
     /** The exact value. */
     public Value value(int index) {
         long whole = largeWhole(index);
-        return whole == 0 ? Value.of(number(index)) : Value.of(whole);
+        return whole == 0 ? Value.ofAny(number(index)) : Value.of(whole);
     }
 
     /** The text of the tags that are not series tags. */
@@ -101,6 +101,20 @@ public final class Points {
     public Points between(long startMs, long endMs) {
         int start = countBefore(startMs, "");
         return slice(start, Math.max(start, countUpTo(endMs, null)));
+    }
+
+    /** Those whose values are neither NaN nor infinite. */
+    public Points finite() {
+        if (size == 0 || Double.isFinite(summary(0, size).sum())) {
+            return this;
+        }
+        var kept = new Builder(size);
+        for (int i = 0; i < size; i++) {
+            if (Double.isFinite(number(i))) {
+                kept.add(this, i);
+            }
+        }
+        return kept.asAdded();
     }
 
     /** The number of points with a smaller key. */
@@ -147,14 +161,17 @@ public final class Points {
     public Summary summary(int start, int end) {
         double first = number(start);
         double sum = first;
+        double error = 0;
         double min = first;
         double max = first;
         for (int i = from + start + 1; i < from + end; i++) {
             double value = values[i];
+            error += Summary.roundingError(sum, value);
             sum += value;
-            min = value < min ? value : min;
-            max = value > max ? value : max;
+            min = Summary.lower(min, value);
+            max = Summary.higher(max, value);
         }
+        sum += Double.isFinite(error) ? error : 0;
         return new Summary(time(start), time(end - 1), end - start, sum, min, max, first, number(end - 1));
     }
 

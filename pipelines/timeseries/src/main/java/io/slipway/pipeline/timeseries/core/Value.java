@@ -10,8 +10,17 @@ public sealed interface Value {
     /** This number as a double. Whole numbers above 2^53 are rounded. */
     double asDouble();
 
-    /** The exact number, as stored. */
+    /** The exact number, which must be finite. */
     BigDecimal asDecimal();
+
+    /** The exact number as text, or {@code NaN}, {@code +Inf} or {@code -Inf}. */
+    default String text() {
+        double number = asDouble();
+        if (Double.isFinite(number)) {
+            return asDecimal().toString();
+        }
+        return Double.isNaN(number) ? "NaN" : number > 0 ? "+Inf" : "-Inf";
+    }
 
     /** A whole number. */
     static Value of(long number) {
@@ -27,10 +36,15 @@ public sealed interface Value {
         if (!Double.isFinite(number)) {
             throw new IllegalArgumentException("value is " + number + ", expected a finite number");
         }
+        return ofAny(number);
+    }
+
+    /** A number that may also be infinite or NaN, as in Prometheus and OpenTelemetry. All NaNs become the same. */
+    static Value ofAny(double number) {
         if (number == Math.rint(number) && Math.abs(number) < 0x1p63) {
             return new Whole((long) number);
         }
-        return new Real(number);
+        return new Real(Double.isNaN(number) ? Double.NaN : number);
     }
 
     /** The result of a calculation. JSON has no infinity: a sum that overflows becomes the largest double. */

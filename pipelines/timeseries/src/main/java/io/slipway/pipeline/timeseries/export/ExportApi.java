@@ -175,7 +175,7 @@ public final class ExportApi implements Endpoint {
                         (series, detail, atMs, value) -> {
                             Tags tags = detail.isEmpty() ? series : series.merge(Tags.parse(detail));
                             if (selection.matches(tags)) {
-                                String point = start + Instant.ofEpochMilli(atMs) + "," + value.asDecimal();
+                                String point = start + Instant.ofEpochMilli(atMs) + "," + value.text();
                                 row(csv, point, tags, columns);
                             }
                             return true;

@@ -96,9 +96,6 @@ record DataPoints(String name, Map<String, String> tags, boolean delta) {
             if (delta) {
                 common.put("temporality", "delta");
             }
-            if (common.isEmpty()) {
-                common.put("source", "otlp"); // each point needs a tag
-            }
             atMs = Long.divideUnsigned(atNanos, NANOS_PER_MS);
             nanos = (int) Long.remainderUnsigned(atNanos, NANOS_PER_MS);
             ended = (flags & DataPointFlags.DATA_POINT_FLAGS_NO_RECORDED_VALUE_MASK_VALUE) != 0;
@@ -112,18 +109,17 @@ record DataPoints(String name, Map<String, String> tags, boolean delta) {
         }
 
         void add(String suffix, Map<String, String> more, long whole) {
-            add(suffix, more, Value.of(whole), ended);
+            add(suffix, more, Value.of(whole));
         }
 
         void add(String suffix, Map<String, String> more, double number) {
-            boolean finite = Double.isFinite(number);
-            add(suffix, more, Value.of(finite ? number : 0), ended || !finite);
+            add(suffix, more, Value.ofAny(number));
         }
 
-        private void add(String suffix, Map<String, String> more, Value value, boolean isEnd) {
+        private void add(String suffix, Map<String, String> more, Value value) {
             var own = new TreeMap<>(common);
             own.putAll(more);
-            all.add(new Sample(new Point(name + suffix, Tags.of(own), atMs, value), nanos, isEnd));
+            all.add(new Sample(new Point(name + suffix, Tags.of(own), atMs, value), nanos, ended));
         }
     }
 }

@@ -8,9 +8,6 @@ import java.util.SortedMap;
 
 /** One {@code prometheus.TimeSeries} of an answer, which has at most one sample at a time. Not thread-safe. */
 final class RemoteReadSeries {
-    /** The NaN with which Prometheus marks the end of a series. It stays bits, because a double may not keep them. */
-    private static final long STALE = 0x7ff0000000000002L;
-
     private final SortedMap<String, String> labels;
     private long[] times = new long[4];
     private long[] bits = new long[4];
@@ -26,13 +23,13 @@ final class RemoteReadSeries {
 
     /** Does nothing if there is a value at that time. */
     void end(long atMs) {
-        insert(atMs, STALE);
+        insert(atMs, WriteMessage.STALE);
     }
 
     private void insert(long atMs, long value) {
         int at = count == 0 || times[count - 1] < atMs ? count : -Arrays.binarySearch(times, 0, count, atMs) - 1;
         if (at < 0) {
-            if (value != STALE) {
+            if (value != WriteMessage.STALE) {
                 bits[-at - 1] = value;
             }
             return;

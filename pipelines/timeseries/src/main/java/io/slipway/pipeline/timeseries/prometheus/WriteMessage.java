@@ -14,9 +14,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * Reads {@code prometheus.WriteRequest} of remote write 1.0. Samples that are no finite numbers end their series until
- * its next value: they are stale markers, or the results of a division by zero. Exemplars, native histograms and
- * metadata are left out. Not thread-safe.
+ * Reads {@code prometheus.WriteRequest} of remote write 1.0. A stale marker ends its series until its next value.
+ * Exemplars, native histograms and metadata are left out. Not thread-safe.
  *
  * @see <a href="https://prometheus.io/docs/specs/prw/remote_write_spec/">the specification</a>
  */
@@ -24,13 +23,16 @@ final class WriteMessage {
     /** The label with the name of the metric. */
     static final String NAME = "__name__";
 
+    /** The NaN with which Prometheus marks the end of a series. It stays bits, because a double may not keep them. */
+    static final long STALE = 0x7ff0000000000002L;
+
     private static final int TIME_SERIES = 1;
     private static final int LABELS = 1;
     private static final int SAMPLES = 2;
     private static final int HISTOGRAMS = 4;
     private static final int MAX_PROBLEMS = 20;
 
-    private record Sample(double value, long atMs) {}
+    private record Sample(long bits, long atMs) {}
 
     private final BiConsumer<List<Point>, List<Point>> points;
     private final List<String> problems = new ArrayList<>();
@@ -100,23 +102,20 @@ final class WriteMessage {
     }
 
     private static Sample sample(CodedInputStream in) throws IOException {
-        double value = 0;
+        long bits = 0;
         long atMs = 0;
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             switch (WireFormat.getTagFieldNumber(tag)) {
-                case 1 -> value = in.readDouble();
+                case 1 -> bits = in.readFixed64();
                 case 2 -> atMs = in.readInt64();
                 default -> in.skipField(tag);
             }
         }
-        return new Sample(value, atMs);
+        return new Sample(bits, atMs);
     }
 
     private void add(Map<String, String> labels, List<Sample> samples) {
         String metric = labels.remove(NAME);
-        if (labels.isEmpty()) {
-            labels.put("source", "prometheus"); // each point needs a tag
-        }
         Tags tags = Tags.of(labels);
         List<Point> ends = new ArrayList<>();
         List<Point> valid = new ArrayList<>();
@@ -125,8 +124,8 @@ final class WriteMessage {
                 throw new IllegalArgumentException("label " + NAME + " is missing");
             }
             for (Sample sample : samples) {
-                if (Double.isFinite(sample.value())) {
-                    valid.add(new Point(metric, tags, sample.atMs(), Value.of(sample.value())));
+                if (sample.bits() != STALE) {
+                    valid.add(new Point(metric, tags, sample.atMs(), Value.ofAny(Double.longBitsToDouble(sample.bits()))));
                 } else {
                     ends.add(new Point(metric, tags, sample.atMs(), Value.of(0)));
                 }

@@ -201,9 +201,11 @@ public final class Expiry {
         });
     }
 
-    /** A point can lack all series tags of its layout, but its roll-up needs a tag. */
-    private static Tags tagsOf(RollUps rollUps, String series) {
-        return series.isEmpty() ? Tags.of(Map.of("metric", rollUps.metric())) : Tags.parse(series);
+    /** The roll-up of events that lack all series tags of their layout has a tag in their place. */
+    private Tags tagsOf(RollUps rollUps, String series) {
+        return series.isEmpty() && store.layouts().of(rollUps.metric()).hasDetail()
+                ? Tags.of(Map.of("metric", rollUps.metric()))
+                : Tags.parse(series);
     }
 
     /** Writes the roll-ups of a part of one bucket. */
@@ -228,7 +230,7 @@ public final class Expiry {
             Map<Long, Summary> intervals = new TreeMap<>();
             while (points.hasNext()) {
                 Chunk chunk = points.next();
-                chunk.summarize(
+                chunk.summarizeFinite(
                         atMs -> rollUps.startOf(atMs) + rollUps.intervalMs() - 1,
                         part -> intervals.merge(rollUps.startOf(part.firstMs()), part, Summary::plus));
                 Chunk next = points.peek();

@@ -152,11 +152,12 @@ class OtlpApiTest {
 
         assertThat(points())
                 .containsExactly(
+                        "gone{} NaN",
                         "sent{temporality=delta} 3",
-                        "size_count{source=otlp} 7",
-                        "wait_count{source=otlp} 2",
-                        "wait_sum{source=otlp} 1.5",
-                        "wait{quantile=0.99,source=otlp} 1.25");
+                        "size_count{} 7",
+                        "wait_count{} 2",
+                        "wait_sum{} 1.5",
+                        "wait{quantile=0.99} 1.25");
         assertThat(answer.getPartialSuccess().getRejectedDataPoints()).isEqualTo(4);
         assertThat(answer.getPartialSuccess().getErrorMessage())
                 .contains(

@@ -93,12 +93,12 @@ class RemoteWriteApiTest {
     void storesSamplesWithTheirLabels() throws IOException {
         assertThat(write(
                         series(List.of("__name__", "up", "instance", "a:9100", "empty", ""), 1, 0.5, STALE),
-                        series(List.of("__name__", "alone"), 3, Double.POSITIVE_INFINITY)))
+                        series(List.of("__name__", "alone"), 3, Double.POSITIVE_INFINITY, Double.NaN)))
                 .isEqualTo(204);
 
         assertThat(points("up")).containsExactly("{instance=a:9100} 0 1", "{instance=a:9100} 1000 0.5");
-        assertThat(points("alone")).containsExactly("{source=prometheus} 0 3");
-        assertThat(written.sum()).isEqualTo(3);
+        assertThat(points("alone")).containsExactly("{} 0 3", "{} 1000 Infinity", "{} 2000 NaN");
+        assertThat(written.sum()).isEqualTo(5);
     }
 
     @Test

@@ -108,6 +108,32 @@ class ExpiryTest {
                 .contains("1 late points", "power{site=a} at 2026-02-28T00:00:01Z", "send all points of these");
     }
 
+    private void addWithoutTags(int second, double value) {
+        var point = new Point("power", Tags.NONE, OLD.plusSeconds(second).toEpochMilli(), Value.ofAny(value));
+        store.write(List.of(StoredPoint.of(point, Layouts.DEFAULTS)));
+    }
+
+    @Test
+    void rollUpsLeaveOutWhatIsNotFiniteAndInventNoTag() {
+        addWithoutTags(0, Double.NaN);
+        addWithoutTags(1, 2);
+        addWithoutTags(2, 6);
+        addWithoutTags(3, Double.POSITIVE_INFINITY);
+        addWithoutTags(3600, Double.NaN);
+        expire(store);
+
+        assertThat(points("power")).isEmpty();
+        assertThat(queried()).containsExactly(2.0, 8.0, 2.0, 6.0, 6.0);
+        assertThat(store.storage().series(Track.pointsOf("power:avg_1h"), Selection.ALL)).containsExactly("");
+
+        addWithoutTags(10, Double.NaN);
+        assertThat(queried()).as("with only a late NaN").containsExactly(2.0, 8.0, 2.0, 6.0, 6.0);
+        addWithoutTags(11, 1);
+        expire(store);
+        assertThat(queried()).containsExactly(3.0, 9.0, 1.0, 6.0, 1.0);
+        assertThat(lost()).isZero();
+    }
+
     private void addMinutes(int... minutes) {
         IntStream.of(minutes).forEach(minute -> add("power", OLD.plusSeconds(60L * minute), minute, "a"));
     }
