@@ -162,7 +162,8 @@ public record History(PointSource storage, Collection<String> metrics, Stamp sta
             if (raw.firstMs() < interval.startMs()) {
                 return Chunk.of(raw.series(), points.take(raw.points().countBefore(interval.startMs(), "")));
             }
-            Points inside = points.take(raw.series(), interval.startMs(), interval.endMs(), null).finite();
+            Points inside = points.take(raw.series(), interval.startMs(), interval.endMs(), null)
+                    .finite();
             rolled.next();
             return inside.size() == 0 ? interval : both.apply(inside, interval);
         }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +35,7 @@ record Aggregation(Kind kind, @Nullable Expression parameter, boolean without, L
 
         static @Nullable Kind of(String name) {
             return Arrays.stream(values())
-                    .filter(kind -> kind.label().equals(name))
+                    .filter(kind -> kind.label().equalsIgnoreCase(name))
                     .findFirst()
                     .orElse(null);
         }
@@ -58,7 +57,11 @@ record Aggregation(Kind kind, @Nullable Expression parameter, boolean without, L
         }
         Map<Map<String, String>, List<Series>> groups = new LinkedHashMap<>();
         for (Series one : of.evaluate(steps, source)) {
-            groups.computeIfAbsent(groupOf(one), key -> new ArrayList<>()).add(one);
+            Map<String, String> group = groupOf(one);
+            if (parameter instanceof Text label) {
+                group.remove(label.value()); // it gets the values
+            }
+            groups.computeIfAbsent(group, key -> new ArrayList<>()).add(one);
         }
         List<Series> result = new ArrayList<>();
         if (kind == Kind.COUNT_VALUES && parameter instanceof Text label) {
@@ -67,6 +70,9 @@ record Aggregation(Kind kind, @Nullable Expression parameter, boolean without, L
         }
         double[] numbers = parameter == null ? new double[steps.count()] : Expression.number(parameter, steps, source);
         if (kind == Kind.TOPK || kind == Kind.BOTTOMK) {
+            if (!Arrays.stream(numbers).allMatch(number -> number < 0x1p63)) {
+                throw new IllegalArgumentException(kind.label() + " needs a number of series, not NaN or one so large");
+            }
             groups.values().forEach(members -> result.addAll(first(members, numbers)));
             return result;
         }
@@ -100,12 +106,8 @@ record Aggregation(Kind kind, @Nullable Expression parameter, boolean without, L
     private double[] combined(List<Series> members, double[] numbers) {
         var result = new double[numbers.length];
         for (int i = 0; i < result.length; i++) {
-            int step = i;
-            double[] present = members.stream()
-                    .mapToDouble(one -> one.values()[step])
-                    .filter(value -> !Double.isNaN(value))
-                    .toArray();
-            result[i] = present.length == 0 ? Double.NaN : combined(present, numbers[i]);
+            double[] present = Series.valuesAt(members, i);
+            result[i] = present.length == 0 ? Series.NONE : combined(present, numbers[i]);
         }
         return result;
     }
@@ -121,33 +123,20 @@ record Aggregation(Kind kind, @Nullable Expression parameter, boolean without, L
 
     /** The series with the highest or lowest values at each step, in this order at the last one. */
     private List<Series> first(List<Series> members, double[] numbers) {
-        double[][] kept = new double[members.size()][numbers.length];
-        for (double[] values : kept) {
-            Arrays.fill(values, Double.NaN);
-        }
-        List<Integer> order = List.of();
-        for (int i = 0; i < numbers.length; i++) {
+        Map<Series, Series> kept = new LinkedHashMap<>();
+        for (int i = numbers.length - 1; i >= 0; i--) {
             int step = i;
-            Comparator<Integer> byValue =
-                    Comparator.comparingDouble(member -> members.get(member).values()[step]);
-            order = IntStream.range(0, members.size())
-                    .boxed()
-                    .filter(member -> !Double.isNaN(members.get(member).values()[step]))
-                    .sorted(kind == Kind.TOPK ? byValue.reversed() : byValue)
+            members.stream()
+                    .filter(one -> one.has(step))
+                    .sorted(Series.byValue(step, kind == Kind.TOPK))
                     .limit(Math.max(0, (long) numbers[i]))
-                    .toList();
-            order.forEach(member -> kept[member][step] = members.get(member).values()[step]);
+                    .forEachOrdered(one -> {
+                        Series result =
+                                kept.computeIfAbsent(one, key -> new Series(one.labels(), Series.none(numbers.length)));
+                        result.values()[step] = one.values()[step];
+                    });
         }
-        var ranks = new int[members.size()];
-        Arrays.fill(ranks, Integer.MAX_VALUE);
-        for (int rank = 0; rank < order.size(); rank++) {
-            ranks[order.get(rank)] = rank;
-        }
-        return IntStream.range(0, members.size())
-                .boxed()
-                .sorted(Comparator.comparingInt(member -> ranks[member]))
-                .map(member -> new Series(members.get(member).labels(), kept[member]))
-                .toList();
+        return List.copyOf(kept.values());
     }
 
     /** How many series have each value, which becomes a label. */
@@ -155,9 +144,9 @@ record Aggregation(Kind kind, @Nullable Expression parameter, boolean without, L
         Map<String, double[]> counts = new TreeMap<>();
         for (Series one : members) {
             for (int i = 0; i < steps; i++) {
-                if (!Double.isNaN(one.values()[i])) {
-                    double[] count = counts.computeIfAbsent(Series.text(one.values()[i]), value -> nothing(steps));
-                    count[i] = Double.isNaN(count[i]) ? 1 : count[i] + 1;
+                if (one.has(i)) {
+                    double[] count = counts.computeIfAbsent(Series.text(one.values()[i]), value -> Series.none(steps));
+                    count[i] = Series.isPresent(count[i]) ? count[i] + 1 : 1;
                 }
             }
         }
@@ -168,11 +157,5 @@ record Aggregation(Kind kind, @Nullable Expression parameter, boolean without, L
             result.add(new Series(labels, count));
         });
         return result;
-    }
-
-    private static double[] nothing(int steps) {
-        var values = new double[steps];
-        Arrays.fill(values, Double.NaN);
-        return values;
     }
 }

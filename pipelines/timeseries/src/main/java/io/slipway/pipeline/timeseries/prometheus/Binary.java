@@ -1,11 +1,11 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
-import io.slipway.pipeline.timeseries.kafka.Source;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Two expressions with an operator between them.
@@ -28,6 +28,9 @@ record Binary(Operator operator, boolean bool, Matching matching, Expression lef
         DIVIDED("/", 4),
         REMAINDER("%", 4),
         ANGLE("atan2", 4),
+        BIT_AND("bitand", 4),
+        BIT_OR("bitor", 4),
+        BIT_XOR("bitxor", 4),
         POWER("^", 5);
 
         private final String symbol;
@@ -36,6 +39,17 @@ record Binary(Operator operator, boolean bool, Matching matching, Expression lef
         Operator(String symbol, int level) {
             this.symbol = symbol;
             this.level = level;
+        }
+
+        /** Reads an operator of a level if one comes next. */
+        static @Nullable Operator take(Tokens tokens, int level) {
+            for (Operator one : values()) {
+                boolean isWord = Character.isLetter(one.symbol.charAt(0));
+                if (one.level == level && (isWord ? tokens.takeWord(one.symbol) : tokens.take(one.symbol))) {
+                    return one;
+                }
+            }
+            return null;
         }
 
         String symbol() {
@@ -66,8 +80,15 @@ record Binary(Operator operator, boolean bool, Matching matching, Expression lef
                 case DIVIDED -> a / b;
                 case REMAINDER -> a % b;
                 case ANGLE -> Math.atan2(a, b);
-                case POWER -> Math.pow(a, b);
+                case BIT_AND -> areBits(a, b) ? (long) a & (long) b : Double.NaN;
+                case BIT_OR -> areBits(a, b) ? (long) a | (long) b : Double.NaN;
+                case BIT_XOR -> areBits(a, b) ? (long) a ^ (long) b : Double.NaN;
+                case POWER -> a == 1 || (a == -1 && Double.isInfinite(b)) ? 1 : Math.pow(a, b); // as in Go
             };
+        }
+
+        private static boolean areBits(double a, double b) {
+            return Math.min(a, b) >= 0 && Math.max(a, b) < 0x1p53 && a % 1 == 0 && b % 1 == 0;
         }
     }
 
@@ -130,10 +151,16 @@ record Binary(Operator operator, boolean bool, Matching matching, Expression lef
                                 : combined(one.values(), partner.values(), one.values())));
             }
         }
-        return Series.joined(
-                result,
-                " on the " + (manyRight ? "right" : "left")
-                        + "; aggregate them first, or use group_left or group_right");
+        String cause = " on the " + (manyRight ? "right" : "left")
+                + "; aggregate them first, or use group_left or group_right";
+        if (filters() && matching.many() == Matching.Many.NONE) { // a wrong match also fails where it is filtered out
+            matching.byKey(first).forEach((key, several) -> {
+                if (several.size() > 1 && partners.containsKey(key)) {
+                    new Binary(operator, true, matching, left, right).matched(several, partners.get(key));
+                }
+            });
+        }
+        return Series.joined(result, cause);
     }
 
     private Map<String, String> labels(Series many, Series partner) {
@@ -158,11 +185,11 @@ record Binary(Operator operator, boolean bool, Matching matching, Expression lef
     private double[] combined(double[] a, double[] b, double[] kept) {
         var values = new double[a.length];
         Arrays.setAll(values, i -> {
-            if (Double.isNaN(a[i]) || Double.isNaN(b[i])) {
-                return Double.NaN;
+            if (!Series.isPresent(a[i]) || !Series.isPresent(b[i])) {
+                return Series.NONE;
             }
             double value = operator.apply(a[i], b[i]);
-            return !filters() ? value : value == 0 ? Double.NaN : kept[i];
+            return !filters() ? value : value == 0 ? Series.NONE : kept[i];
         });
         return values;
     }
@@ -197,8 +224,8 @@ record Binary(Operator operator, boolean bool, Matching matching, Expression lef
                 double[] values = one.values().clone();
                 for (int i = 0; i < values.length; i++) {
                     int step = i;
-                    boolean found = partners.stream().anyMatch(partner -> !Double.isNaN(partner.values()[step]));
-                    values[i] = found == present ? values[i] : Double.NaN;
+                    boolean found = partners.stream().anyMatch(partner -> partner.has(step));
+                    values[i] = found == present ? values[i] : Series.NONE;
                 }
                 result.add(new Series(one.labels(), values));
             }

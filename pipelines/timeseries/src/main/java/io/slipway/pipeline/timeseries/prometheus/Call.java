@@ -55,6 +55,14 @@ record Call(String function, List<Expression> arguments, Names labels) {
         return labels.shown(text(index));
     }
 
+    /** The name of a label that the function sets. */
+    String newLabel(int index) {
+        if (text(index).isEmpty() || text(index).contains("\uFFFD")) {
+            throw new IllegalArgumentException(function + ": '" + text(index) + "' is not the name of a label;");
+        }
+        return label(index);
+    }
+
     Range range(int index) {
         if (arguments.get(index) instanceof Range range && range.rangeMs() > 0) {
             return range;

@@ -102,10 +102,10 @@ interface Expression {
         /** 0 without a range. */
         long rangeMs();
 
-        long offsetMs();
+        Shift shift();
 
-        /** All samples for the steps and the ranges before them. */
-        void samples(Steps steps, Source source, boolean withEnds, SeriesReader reader);
+        /** All samples of the ranges that end at {@code ends}, which are shifted already. */
+        void samples(Steps ends, Source source, boolean withEnds, SeriesReader reader);
     }
 
     /**
@@ -113,7 +113,7 @@ interface Expression {
      *
      * @param rangeMs 0 without a range
      */
-    record Selector(List<Matcher> matchers, long rangeMs, long offsetMs) implements Range, Streaming {
+    record Selector(List<Matcher> matchers, long rangeMs, Shift shift) implements Range, Streaming {
         @Override
         public void stream(Steps steps, Source source, Receiver receiver) {
             if (rangeMs > 0) {
@@ -126,20 +126,20 @@ interface Expression {
         /** A function of the last sample before each step. Only here do the ends of series count. */
         Streaming last(WindowFunction function) {
             return (steps, source, receiver) -> new Window(
-                            function, new Selector(matchers, steps.lookbackMs(), offsetMs), List.of())
+                            function, new Selector(matchers, steps.lookbackMs(), shift), List.of())
                     .stream(steps, source, true, receiver);
         }
 
         @Override
-        public void samples(Steps steps, Source source, boolean withEnds, SeriesReader reader) {
-            source.read(this, steps.startMs() - offsetMs - rangeMs, steps.endMs() - offsetMs, withEnds, reader);
+        public void samples(Steps ends, Source source, boolean withEnds, SeriesReader reader) {
+            source.read(this, ends.startMs() - rangeMs, ends.endMs(), withEnds, reader);
         }
     }
 
     /**
      * The results of an expression at regular times, such as {@code sum(power)[1h:5m]}.
      */
-    record Subquery(Expression of, long rangeMs, long intervalMs, long offsetMs) implements Range {
+    record Subquery(Expression of, long rangeMs, long intervalMs, Shift shift) implements Range {
         private static final int MAX_RESULTS = 100_000;
 
         @Override
@@ -148,10 +148,10 @@ interface Expression {
         }
 
         @Override
-        public void samples(Steps steps, Source source, boolean withEnds, SeriesReader reader) {
-            long after = steps.startMs() - offsetMs - rangeMs;
+        public void samples(Steps ends, Source source, boolean withEnds, SeriesReader reader) {
+            long after = ends.startMs() - rangeMs;
             long first = (Math.floorDiv(after, intervalMs) + 1) * intervalMs;
-            long count = Math.floorDiv(steps.endMs() - offsetMs - first, intervalMs) + 1;
+            long count = Math.floorDiv(ends.endMs() - first, intervalMs) + 1;
             if (count > MAX_RESULTS) {
                 throw new IllegalArgumentException("a subquery has " + count + " intervals of " + intervalMs / 1000.0
                         + " s, expected at most " + MAX_RESULTS + "; use a longer interval");
@@ -159,11 +159,10 @@ interface Expression {
             if (count <= 0) {
                 return;
             }
-            var inner = new Steps(first, intervalMs, (int) count, steps.lookbackMs());
+            var inner = new Steps(first, intervalMs, (int) count, ends.lookbackMs());
             of.stream(inner, source, (rank, one) -> {
-                int[] present = IntStream.range(0, inner.count())
-                        .filter(i -> !Double.isNaN(one.values()[i]))
-                        .toArray();
+                int[] present =
+                        IntStream.range(0, inner.count()).filter(one::has).toArray();
                 var points = new Points(
                         Arrays.stream(present).mapToLong(inner::at).toArray(),
                         Arrays.stream(present).mapToDouble(i -> one.values()[i]).toArray(),
@@ -188,8 +187,11 @@ interface Expression {
         private void stream(Steps steps, Source source, boolean withEnds, Receiver receiver) {
             double[][] numbers =
                     parameters.stream().map(one -> number(one, steps, source)).toArray(double[][]::new);
-            var shifted = new Steps(steps.startMs() - range.offsetMs(), steps.stepMs(), steps.count(), 0);
-            range.samples(steps, source, withEnds, (labels, chunks, ends) -> {
+            Steps shifted = range.shift().of(steps);
+            if (function == WindowFunction.PREDICT_LINEAR) { // it predicts from the step, not from the end of the range
+                Arrays.setAll(numbers[0], i -> numbers[0][i] + (steps.at(i) - shifted.at(i)) / 1000.0);
+            }
+            range.samples(shifted, source, withEnds, (labels, chunks, ends) -> {
                 var windows = new Windows(function, shifted, range.rangeMs(), numbers, ends);
                 while (chunks.hasNext()) {
                     windows.add(chunks.next());
@@ -224,8 +226,8 @@ interface Expression {
             var result = new double[values.length];
             for (int i = 0; i < result.length; i++) {
                 int step = i;
-                result[i] = Double.isNaN(values[i])
-                        ? Double.NaN
+                result[i] = !Series.isPresent(values[i])
+                        ? Series.NONE
                         : function.apply(
                                 values[i],
                                 Arrays.stream(numbers)

@@ -3,7 +3,6 @@ package io.slipway.pipeline.timeseries.prometheus;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.slipway.pipeline.timeseries.kafka.Source;
 import io.slipway.pipeline.timeseries.prometheus.Expression.Mapped;
 import io.slipway.pipeline.timeseries.prometheus.Expression.Relabelled;
 import io.slipway.pipeline.timeseries.prometheus.Expression.Scalar;
@@ -16,17 +15,17 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 
 /** Creates the functions of PromQL by name. */
 final class Functions {
@@ -38,7 +37,7 @@ final class Functions {
             Map.entry("sqrt", Math::sqrt),
             Map.entry("exp", Math::exp),
             Map.entry("ln", Math::log),
-            Map.entry("log2", value -> Math.log(value) / Math.log(2)),
+            Map.entry("log2", Functions::log2),
             Map.entry("log10", Math::log10),
             Map.entry("sgn", Math::signum),
             Map.entry("deg", Math::toDegrees),
@@ -52,7 +51,7 @@ final class Functions {
             Map.entry("sinh", Math::sinh),
             Map.entry("cosh", Math::cosh),
             Map.entry("tanh", Math::tanh),
-            Map.entry("asinh", value -> Math.log(value + Math.sqrt(value * value + 1))),
+            Map.entry("asinh", value -> Math.copySign(Math.log(Math.abs(value) + Math.hypot(value, 1)), value)),
             Map.entry("acosh", value -> Math.log(value + Math.sqrt(value * value - 1))),
             Map.entry("atanh", value -> Math.log((1 + value) / (1 - value)) / 2));
 
@@ -97,13 +96,13 @@ final class Functions {
                 call.expect(1, 2, "round(power) or round(power, 0.1)");
                 return call.arguments().size() == 1
                         ? new Mapped((value, to) -> Math.floor(value + 0.5), call.any(0), List.of())
-                        : mapped(call, (value, to) -> Math.floor(value / to[0] + 0.5) * to[0]);
+                        : mapped(call, (value, to) -> Math.floor(value * (1 / to[0]) + 0.5) / (1 / to[0]));
             }),
             Map.entry(
                     "clamp",
                     call -> mapped(
                             call.expect(3, 3, "clamp(power, 0, 100)"),
-                            (value, to) -> to[0] > to[1] ? Double.NaN : Math.max(to[0], Math.min(to[1], value)))),
+                            (value, to) -> to[0] > to[1] ? Series.NONE : Math.max(to[0], Math.min(to[1], value)))),
             Map.entry(
                     "clamp_min",
                     call -> mapped(call.expect(2, 2, "clamp_min(power, 0)"), (value, to) -> Math.max(to[0], value))),
@@ -112,19 +111,21 @@ final class Functions {
                     call -> mapped(call.expect(2, 2, "clamp_max(power, 100)"), (value, to) -> Math.min(to[0], value))),
             Map.entry("histogram_quantile", call -> {
                 call.expect(2, 2, "histogram_quantile(0.95, sum by (le) (rate(seconds_bucket[5m])))");
-                return new Histogram(call.number(0), call.series(1));
+                return new Histogram(Buckets::quantile, List.of(call.number(0)), call.series(1));
+            }),
+            Map.entry("histogram_fraction", call -> {
+                call.expect(3, 3, "histogram_fraction(0, 0.2, sum by (le) (rate(seconds_bucket[5m])))");
+                return new Histogram(Buckets::fraction, List.of(call.number(0), call.number(1)), call.series(2));
             }),
             Map.entry("label_replace", Functions::labelReplace),
             Map.entry("label_join", Functions::labelJoin));
 
-    /** What to use in place of functions that are not supported. */
+    /** They ignore all values but native histograms, which are not stored. */
+    private static final List<String> OF_NATIVE_HISTOGRAMS =
+            List.of("histogram_avg", "histogram_count", "histogram_sum", "histogram_stddev", "histogram_stdvar");
+
+    /** What to use in place of experimental functions that are not supported. */
     private static final Map<String, String> ALTERNATIVES = Map.of(
-            "histogram_avg", "native histograms are not stored; divide the rates of _sum and _count",
-            "histogram_count", "native histograms are not stored; use the metric that ends with _count",
-            "histogram_sum", "native histograms are not stored; use the metric that ends with _sum",
-            "histogram_fraction", "native histograms are not stored; divide the rates of two buckets",
-            "histogram_stddev", "native histograms are not stored; use histogram_quantile",
-            "histogram_stdvar", "native histograms are not stored; use histogram_quantile",
             "info", "use * on (...) group_left (...) with the metric that has the labels",
             "limitk", "use topk",
             "limit_ratio", "use topk",
@@ -152,6 +153,10 @@ final class Functions {
             call.expect(0, 1, name + "()");
             Expression time = call.arguments().isEmpty() ? vector(new Scalar(seconds -> seconds)) : call.any(0);
             return new Mapped((value, none) -> part(part, value), time, List.of());
+        }
+        if (OF_NATIVE_HISTOGRAMS.contains(name)) {
+            call.expect(1, 1, name + "(seconds)").series(0);
+            return (steps, source) -> List.of();
         }
         String instead = ALTERNATIVES.get(name);
         throw new IllegalArgumentException("function '" + name + "' is not supported, "
@@ -195,6 +200,12 @@ final class Functions {
         return new Mapped(function, call.any(0), parameters);
     }
 
+    /** Exact for powers of two. */
+    private static double log2(double value) {
+        int exponent = Math.getExponent(value);
+        return exponent + Math.log(Math.scalb(value, -exponent)) / Math.log(2);
+    }
+
     private static double part(ToIntFunction<OffsetDateTime> part, double seconds) {
         try {
             return part.applyAsInt(
@@ -223,16 +234,14 @@ final class Functions {
 
     private static Expression sorted(Call call, boolean descending) {
         Expression of = call.expect(1, 1, call.function() + "(power)").series(0);
-        Comparator<Series> byValue = Comparator.comparingDouble(one -> one.values()[one.values().length - 1]);
         return (steps, source) -> of.evaluate(steps, source).stream()
-                .filter(one -> DoubleStream.of(one.values()).anyMatch(value -> !Double.isNaN(value)))
-                .sorted(descending ? byValue.reversed() : byValue)
+                .sorted(Series.byValue(steps.count() - 1, descending))
                 .toList();
     }
 
     private static Expression labelReplace(Call call) {
         call.expect(5, 5, "label_replace(power, \"short\", \"$1\", \"site\", \"(.).*\")");
-        String target = call.label(1);
+        String target = call.newLabel(1);
         String replacement = call.text(2);
         String origin = call.label(3);
         Pattern pattern;
@@ -272,7 +281,7 @@ final class Functions {
 
     private static Expression labelJoin(Call call) {
         call.expect(3, 99, "label_join(power, \"place\", \"-\", \"site\", \"room\")");
-        String target = call.label(1);
+        String target = call.newLabel(1);
         String separator = call.text(2);
         List<String> origins = new ArrayList<>();
         for (int i = 3; i < call.arguments().size(); i++) {
@@ -291,11 +300,12 @@ final class Functions {
     private static Map<String, String> labels(Expression of, Names names) {
         Map<String, String> labels = new TreeMap<>();
         if (of instanceof Selector selector) {
+            Set<String> set = new HashSet<>(Series.OF_METRIC);
             for (io.slipway.pipeline.timeseries.prometheus.Matcher one : selector.matchers()) {
-                if (one.pattern() == null && !one.negated() && !one.label().equals(WriteMessage.NAME)) {
-                    labels.put(names.shown(one.label()), one.text());
-                }
+                boolean fixed = one.pattern() == null && !one.negated() && set.add(one.label());
+                labels.put(names.shown(one.label()), fixed ? one.text() : "");
             }
+            labels.values().removeIf(String::isEmpty);
         }
         return labels;
     }
@@ -307,10 +317,7 @@ final class Functions {
             List<Series> all = of.evaluate(steps, source);
             var values = new double[steps.count()];
             Arrays.setAll(values, i -> {
-                double[] present = all.stream()
-                        .mapToDouble(one -> one.values()[i])
-                        .filter(value -> !Double.isNaN(value))
-                        .toArray();
+                double[] present = Series.valuesAt(all, i);
                 return present.length == 1 ? present[0] : Double.NaN;
             });
             return List.of(new Series(Map.of(), values));
@@ -328,7 +335,7 @@ final class Functions {
         public List<Series> evaluate(Steps steps, Source source) {
             List<Series> all = of.evaluate(steps, source);
             var values = new double[steps.count()];
-            Arrays.setAll(values, i -> all.stream().allMatch(one -> Double.isNaN(one.values()[i])) ? 1 : Double.NaN);
+            Arrays.setAll(values, i -> all.stream().anyMatch(one -> one.has(i)) ? Series.NONE : 1);
             return List.of(new Series(labels, values));
         }
     }

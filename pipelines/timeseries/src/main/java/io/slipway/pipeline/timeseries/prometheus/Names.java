@@ -24,6 +24,7 @@ final class Names {
     private final Supplier<? extends Collection<String>> source;
     private final boolean colons;
     private @Nullable Forms forms;
+    private boolean asStored;
 
     /** @param colons whether colons are valid, too */
     private Names(Supplier<? extends Collection<String>> source, boolean colons) {
@@ -74,6 +75,11 @@ final class Names {
         return forms;
     }
 
+    /** Makes {@link #shown} return the stored names, as Prometheus 3 does. */
+    void showAsStored() {
+        asStored = true;
+    }
+
     /** The stored names, sorted. */
     Collection<String> all() {
         return forms().shown.keySet();
@@ -85,7 +91,7 @@ final class Names {
             return given;
         }
         String name = stored(given);
-        String known = forms().shown.get(name);
+        String known = asStored ? name : forms().shown.get(name);
         if (known != null) {
             return known;
         }

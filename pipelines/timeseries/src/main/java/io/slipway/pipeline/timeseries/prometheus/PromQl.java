@@ -30,18 +30,20 @@ final class PromQl {
     private static final long DEFAULT_INTERVAL_MS = 60_000;
 
     private final Tokens tokens;
+    private final Times times;
     private final Names metrics;
     private final Names labels;
 
-    private PromQl(String text, Names metrics, Names labels) {
+    private PromQl(String text, Steps query, Names metrics, Names labels) {
         tokens = new Tokens(text);
+        times = new Times(tokens, query);
         this.metrics = metrics;
         this.labels = labels;
     }
 
     /** @throws IllegalArgumentException if the expression is invalid or not supported */
-    static Expression parse(String text, Names metrics, Names labels) {
-        var parser = new PromQl(text, metrics, labels);
+    static Expression parse(String text, Steps query, Names metrics, Names labels) {
+        var parser = new PromQl(text, query, metrics, labels);
         Expression expression = parser.binary(OR);
         parser.tokens.end();
         return expression;
@@ -49,7 +51,7 @@ final class PromQl {
 
     /** Parses a selector of {@code match[]}. */
     static Selector selector(String text, Names metrics, Names labels) {
-        if (parse(text, metrics, labels) instanceof Selector selector) {
+        if (parse(text, new Steps(0, 0, 1, 0), metrics, labels) instanceof Selector selector) {
             return selector;
         }
         throw new IllegalArgumentException("'" + text + "' is not a selector such as power{site=\"north\"}");
@@ -101,20 +103,17 @@ final class PromQl {
     }
 
     private @Nullable Expression operation(int level, Expression left) {
-        for (Operator operator : Operator.values()) {
-            boolean isWord = Character.isLetter(operator.symbol().charAt(0));
-            if (operator.level() == level
-                    && (isWord ? tokens.takeWord(operator.symbol()) : tokens.take(operator.symbol()))) {
-                boolean bool = tokens.takeWord("bool");
-                Matching matching = matching();
-                Expression right = binary(level + 1);
-                if (operator.compares() && !bool && left.isNumber() && right.isNumber()) {
-                    throw tokens.error("a comparison of two numbers needs 'bool', such as 1 > bool 2;");
-                }
-                return new Binary(operator, bool, matching, left, right);
-            }
+        Operator operator = Operator.take(tokens, level);
+        if (operator == null) {
+            return null;
         }
-        return null;
+        boolean bool = tokens.takeWord("bool");
+        Matching matching = matching();
+        Expression right = binary(level + 1);
+        if (operator.compares() && !bool && left.isNumber() && right.isNumber()) {
+            throw tokens.error("a comparison of two numbers needs 'bool', such as 1 > bool 2;");
+        }
+        return new Binary(operator, bool, matching, left, right);
     }
 
     private Matching matching() {
@@ -135,7 +134,7 @@ final class PromQl {
             return inner;
         }
         if (Character.isDigit(next) || next == '.') {
-            double number = tokens.number();
+            double number = tokens.number("a number");
             return new Scalar(seconds -> number);
         }
         if (Tokens.isQuote(next)) {
@@ -180,7 +179,7 @@ final class PromQl {
             }
             boolean text = kind == Aggregation.Kind.COUNT_VALUES;
             call.expect(2, 2, kind.label() + (text ? "(\"label\", power)" : "(5, power)"));
-            Expression parameter = text ? new Text(call.label(0)) : call.number(0);
+            Expression parameter = text ? new Text(call.newLabel(0)) : call.number(0);
             return new Aggregation(kind, parameter, without, labels, call.series(1));
         });
     }
@@ -228,7 +227,7 @@ final class PromQl {
         if (matchers.stream().allMatch(matcher -> matcher.matches(""))) {
             throw tokens.error("expected the name of a metric, or a label that is not empty");
         }
-        return new Selector(List.copyOf(matchers), 0, 0);
+        return new Selector(List.copyOf(matchers), 0, Shift.NONE);
     }
 
     private Matcher matcher() {
@@ -249,35 +248,28 @@ final class PromQl {
         return Matcher.of(WriteMessage.NAME, operator, operator.endsWith("~") ? metric : metrics.stored(metric));
     }
 
-    /** Reads a range, perhaps with the interval of a subquery, and an offset. */
+    /** Reads a range, perhaps with the interval of a subquery, and the modifiers. */
     private Expression range(Expression of) {
-        Expression moved = of instanceof Selector selector && selector.rangeMs() == 0
-                ? new Selector(selector.matchers(), 0, selector.offsetMs() + offset())
-                : of;
+        Selector plain = of instanceof Selector selector
+                        && selector.rangeMs() == 0
+                        && selector.shift().equals(Shift.NONE)
+                ? selector
+                : null;
         if (!tokens.take("[")) {
-            return moved;
+            Shift shift = plain == null ? Shift.NONE : times.shift();
+            return plain == null || shift.equals(Shift.NONE) ? of : range(new Selector(plain.matchers(), 0, shift));
         }
-        long range = tokens.duration();
+        long range = times.duration();
         if (tokens.take(":")) {
-            long interval = tokens.peek() == ']' ? DEFAULT_INTERVAL_MS : tokens.duration();
+            long interval = tokens.peek() == ']' ? DEFAULT_INTERVAL_MS : times.duration();
             tokens.expect("]");
-            return range(new Subquery(moved, range, interval, offset()));
+            return new Subquery(of, range, interval, times.shift());
         }
         tokens.expect("]");
-        if (moved instanceof Selector selector && selector.rangeMs() == 0) {
-            return new Selector(selector.matchers(), range, selector.offsetMs() + offset());
+        if (plain != null) {
+            return new Selector(plain.matchers(), range, times.shift());
         }
-        throw tokens.error("a range such as [5m] needs the name of a metric before it; a subquery such as [1h:5m]"
-                + " reads any expression;");
-    }
-
-    private long offset() {
-        if (tokens.peek() == '@') {
-            throw tokens.error("@ is not supported, use offset;");
-        }
-        if (!tokens.takeWord("offset")) {
-            return 0;
-        }
-        return tokens.take("-") ? -tokens.offset() : tokens.offset();
+        throw tokens.error("a range such as [5m] needs the name of a metric before it, and offset or @ after it;"
+                + " a subquery such as [1h:5m] reads any expression;");
     }
 }

@@ -32,7 +32,8 @@ import java.util.function.BiConsumer;
 
 /**
  * The query API of Prometheus, as far as Grafana's data source for Prometheus uses it. Tags are labels; of metrics with
- * detail tags only the series tags. Answers have the valid form of {@link Names}, requests can have each. Thread-safe.
+ * detail tags only the series tags. Answers have the valid form of {@link Names} unless {@code names=stored},
+ * requests can have each. Thread-safe.
  *
  * @see <a href="https://prometheus.io/docs/prometheus/latest/querying/api/">the API</a>
  */
@@ -102,7 +103,15 @@ public final class PrometheusApi implements Endpoint {
     }
 
     private StoreSource source(Request request) {
-        return new StoreSource(store, readers, new Allowance(maxPoints, SPARE, request.checkpoint()));
+        var source = new StoreSource(store, readers, new Allowance(maxPoints, SPARE, request.checkpoint()));
+        String names = request.parameter("names");
+        if (names.equals("stored")) {
+            source.metrics().showAsStored();
+            source.labels().showAsStored();
+        } else if (!names.isEmpty()) {
+            throw new IllegalArgumentException("names is '" + names + "', expected stored");
+        }
+        return source;
     }
 
     private static Response success(Object data) {
@@ -116,12 +125,15 @@ public final class PrometheusApi implements Endpoint {
 
     private Response query(Request request, boolean instant) {
         StoreSource source = source(request);
-        Expression expression = PromQl.parse(request.parameter("query"), source.metrics(), source.labels());
-        if (instant && expression instanceof Selector selector && selector.rangeMs() > 0) {
-            return samples(source, selector, time(request, "time", clock.millis()));
-        }
         Steps steps =
-                instant ? new Steps(time(request, "time", clock.millis()), 1, 1, lookback(request, 0)) : steps(request);
+                instant ? new Steps(time(request, "time", clock.millis()), 0, 1, lookback(request)) : steps(request);
+        Expression expression = PromQl.parse(request.parameter("query"), steps, source.metrics(), source.labels());
+        if (instant && expression instanceof Expression.Range range && range.rangeMs() > 0) {
+            return samples(source, range, steps);
+        }
+        if (instant && expression instanceof Expression.Text text) {
+            return json("string", json -> value(json, steps.startMs(), text.value()));
+        }
         List<Series> result = expression.evaluate(steps, source);
         return json(instant ? expression.isNumber() ? "scalar" : "vector" : "matrix", json -> {
             if (instant && expression.isNumber()) {
@@ -149,13 +161,13 @@ public final class PrometheusApi implements Endpoint {
             throw new IllegalArgumentException("exceeded maximum resolution of 11,000 points per timeseries. Try"
                     + " decreasing the query resolution (?step=XX)");
         }
-        return new Steps(start, step, (int) ((end - start) / step) + 1, lookback(request, step));
+        return new Steps(start, step, (int) ((end - start) / step) + 1, lookback(request));
     }
 
-    /** At least one step, so that a chart of a long time also shows points that are far apart. */
-    private static long lookback(Request request, long stepMs) {
+    private static long lookback(Request request) {
         String given = request.parameter("lookback_delta");
-        return given.isEmpty() ? Math.max(LOOKBACK_MS, stepMs) : Math.max(1, duration("lookback_delta", given));
+        long ms = given.isEmpty() ? 0 : duration("lookback_delta", given);
+        return ms == 0 ? LOOKBACK_MS : ms;
     }
 
     private static long duration(String name, String text) {
@@ -280,14 +292,12 @@ public final class PrometheusApi implements Endpoint {
         });
     }
 
-    private Response samples(StoreSource source, Selector selector, long atMs) {
-        long until = atMs - selector.offsetMs();
+    private Response samples(StoreSource source, Expression.Range range, Steps steps) {
         Map<Map<String, String>, Samples> found = new TreeMap<>(Comparator.comparing(Object::toString));
-        source.read(selector, until - selector.rangeMs(), until, false, (labels, chunks, ends) -> {
-            Samples samples = found.computeIfAbsent(labels, key -> new Samples());
+        range.samples(range.shift().of(steps), source, false, (labels, chunks, ends) -> {
             while (chunks.hasNext()) {
                 Points points = chunks.next().points();
-                samples.addAll(points);
+                found.computeIfAbsent(labels, key -> new Samples()).addAll(points);
                 source.allowance().hold(points.size());
                 source.allowance().check(found.size(), found.keySet()::stream);
             }
@@ -312,7 +322,7 @@ public final class PrometheusApi implements Endpoint {
     private static void write(JsonGenerator json, Series series, Steps steps, boolean instant) throws IOException {
         List<Integer> present = new ArrayList<>();
         for (int i = 0; i < steps.count(); i++) {
-            if (!Double.isNaN(series.values()[i])) {
+            if (series.has(i)) {
                 present.add(i);
             }
         }
@@ -344,13 +354,17 @@ public final class PrometheusApi implements Endpoint {
 
     /** A time in seconds with its value as text. */
     private static void value(JsonGenerator json, long atMs, double value) throws IOException {
+        value(json, atMs, Series.text(value));
+    }
+
+    private static void value(JsonGenerator json, long atMs, String text) throws IOException {
         json.writeStartArray();
         if (atMs % 1000 == 0) {
             json.writeNumber(atMs / 1000);
         } else {
             json.writeNumber(BigDecimal.valueOf(atMs, 3).stripTrailingZeros().toPlainString());
         }
-        json.writeString(Series.text(value));
+        json.writeString(text);
         json.writeEndArray();
     }
 }

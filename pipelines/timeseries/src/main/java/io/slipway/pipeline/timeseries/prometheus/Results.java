@@ -23,7 +23,9 @@ final class Results implements Expression.Receiver {
         var results = new Results(source.allowance());
         expression.stream(steps, source, results);
         results.all.sort(Comparator.comparing(Ranked::rank));
-        return results.all.stream().map(Ranked::series).toList();
+        return Series.joined(
+                results.all.stream().map(Ranked::series).toList(),
+                " without the names of their metrics; select one metric, or copy its name with label_replace first");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import io.slipway.pipeline.timeseries.core.Summary;
 import java.util.Arrays;
 
 /** The sum, average, extreme or count of a group of series that come one by one. Not thread-safe. */
@@ -7,7 +8,7 @@ final class RunningTotal {
     private final Aggregation.Kind kind;
     private final double[] totals;
 
-    /** What rounding has taken from each sum (Neumaier's method). */
+    /** What rounding has taken from each sum. */
     private final double[] errors;
 
     private final int[] counts;
@@ -24,21 +25,20 @@ final class RunningTotal {
     void add(String rankOfSeries, double[] values) {
         rank = rankOfSeries.compareTo(rank) < 0 ? rankOfSeries : rank;
         for (int i = 0; i < values.length; i++) {
-            if (!Double.isNaN(values[i])) {
-                totals[i] = counts[i]++ == 0 ? values[i] : plus(i, totals[i], values[i]);
+            if (Series.isPresent(values[i])) {
+                double value = kind == Aggregation.Kind.AVG ? values[i] * Statistics.SCALE : values[i];
+                totals[i] = counts[i]++ == 0 ? value : plus(i, totals[i], value);
             }
         }
     }
 
     private double plus(int step, double total, double value) {
         if (kind == Aggregation.Kind.MIN || kind == Aggregation.Kind.MAX) {
-            return kind == Aggregation.Kind.MIN ? Math.min(total, value) : Math.max(total, value);
+            return kind == Aggregation.Kind.MIN ? Summary.lower(total, value) : Summary.higher(total, value);
         }
-        double sum = total + value;
-        if (Double.isFinite(sum)) {
-            errors[step] += Math.abs(total) >= Math.abs(value) ? total - sum + value : value - sum + total;
-        }
-        return sum;
+        double error = Summary.roundingError(total, value);
+        errors[step] += Double.isFinite(error) ? error : 0;
+        return total + value;
     }
 
     /** The lowest of its series. */
@@ -51,11 +51,11 @@ final class RunningTotal {
         Arrays.setAll(
                 totals,
                 i -> counts[i] == 0
-                        ? Double.NaN
+                        ? Series.NONE
                         : switch (kind) {
                             case COUNT -> counts[i];
                             case GROUP -> 1;
-                            case AVG -> (totals[i] + errors[i]) / counts[i];
+                            case AVG -> (totals[i] + errors[i]) / counts[i] / Statistics.SCALE;
                             default -> totals[i] + errors[i];
                         });
         return totals;

@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.prometheus;
 /**
  * The times for which an expression is evaluated.
  *
+ * @param stepMs 0 if all are the same time
  * @param lookbackMs how old the last sample of a series may be
  */
 record Steps(long startMs, long stepMs, int count, long lookbackMs) {

@@ -117,8 +117,8 @@ final class Tokens {
         return c == '"' || c == '\'' || c == '`';
     }
 
-    /** A number, or a duration in seconds. */
-    double number() {
+    /** A number, or a duration in seconds. {@code expected} says in an error what it is for. */
+    double number(String expected) {
         spaces();
         Matcher duration = DURATIONS.matcher(text).region(at, text.length());
         if (duration.lookingAt()) {
@@ -127,7 +127,7 @@ final class Tokens {
         }
         Matcher number = NUMBER.matcher(text).region(at, text.length());
         if (!number.lookingAt()) {
-            throw error("expected a number");
+            throw error("'" + word() + "' is not " + expected + ";");
         }
         at = number.end();
         if (at < text.length() && Character.isLetterOrDigit(text.charAt(at))) {
@@ -138,26 +138,6 @@ final class Tokens {
         return digits.regionMatches(true, 0, "0x", 0, 2)
                 ? Long.parseLong(digits.substring(2), 16)
                 : Double.parseDouble(digits);
-    }
-
-    /** The milliseconds of a duration or of a number of seconds, which may be 0. */
-    long offset() {
-        if (!Character.isDigit(peek()) && peek() != '.') {
-            throw error("'" + word() + "' is not a duration such as 5m;");
-        }
-        double seconds = number();
-        if (seconds > 1e12) {
-            throw error("the duration of " + seconds + " seconds is too long;");
-        }
-        return Math.round(seconds * 1000);
-    }
-
-    long duration() {
-        long ms = offset();
-        if (ms == 0) {
-            throw error("the duration is 0, expected one such as 5m;");
-        }
-        return ms;
     }
 
     String quoted() {

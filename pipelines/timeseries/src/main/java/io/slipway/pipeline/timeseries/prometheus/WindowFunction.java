@@ -20,6 +20,7 @@ enum WindowFunction {
     MIN_OVER_TIME,
     MAX_OVER_TIME,
     COUNT_OVER_TIME,
+    FIRST_OVER_TIME,
     LAST_OVER_TIME,
     PRESENT_OVER_TIME,
     STDDEV_OVER_TIME,
@@ -56,27 +57,28 @@ enum WindowFunction {
 
     /** Whether the result still belongs to the same metric. */
     boolean keepsName() {
-        return this == LAST_OVER_TIME;
+        return this == FIRST_OVER_TIME || this == LAST_OVER_TIME;
     }
 
     /** Whether {@link #apply(Summary)} is the method to call. */
     boolean needsOnlySummary() {
         return switch (this) {
             case AVG_OVER_TIME, SUM_OVER_TIME, MIN_OVER_TIME, MAX_OVER_TIME -> true;
-            case COUNT_OVER_TIME, PRESENT_OVER_TIME, LAST_OVER_TIME, TIMESTAMP -> true;
+            case COUNT_OVER_TIME, PRESENT_OVER_TIME, FIRST_OVER_TIME, LAST_OVER_TIME, TIMESTAMP -> true;
             default -> false;
         };
     }
 
-    /** The result for all samples of a range. */
+    /** The result for all samples of a range. For an average, their sum is {@link Statistics#SCALE scaled}. */
     double apply(Summary samples) {
         return switch (this) {
-            case AVG_OVER_TIME -> samples.sum() / samples.count();
+            case AVG_OVER_TIME -> samples.sum() / samples.count() / Statistics.SCALE;
             case SUM_OVER_TIME -> samples.sum();
             case MIN_OVER_TIME -> samples.min();
             case MAX_OVER_TIME -> samples.max();
             case COUNT_OVER_TIME -> (double) samples.count();
             case PRESENT_OVER_TIME -> 1;
+            case FIRST_OVER_TIME -> samples.first();
             case LAST_OVER_TIME -> samples.last();
             case TIMESTAMP -> samples.lastMs() / 1000.0;
             default -> throw new IllegalStateException(this + " needs each sample");
@@ -84,7 +86,7 @@ enum WindowFunction {
     }
 
     /**
-     * The result for the samples from {@code from} to {@code to} (exclusive), or NaN.
+     * The result for the samples from {@code from} to {@code to} (exclusive), or {@link Series#NONE}.
      *
      * @param startMs the start of the range, which has no sample
      * @param parameters see {@link #parameters}
@@ -92,7 +94,7 @@ enum WindowFunction {
     double apply(Samples samples, int from, int to, long startMs, long endMs, double... parameters) {
         int count = to - from;
         if (count == 0) {
-            return Double.NaN;
+            return Series.NONE;
         }
         return switch (this) {
             case CHANGES, RESETS -> steps(samples, from, to);
@@ -100,7 +102,7 @@ enum WindowFunction {
             case STDDEV_OVER_TIME -> Math.sqrt(Statistics.variance(samples.values(from, to)));
             case QUANTILE_OVER_TIME -> Statistics.quantile(parameters[0], samples.values(from, to));
 
-            default -> count < 2 ? Double.NaN : development(samples, from, to, startMs, endMs, parameters);
+            default -> count < 2 ? Series.NONE : development(samples, from, to, startMs, endMs, parameters);
         };
     }
 
@@ -123,8 +125,10 @@ enum WindowFunction {
     private double steps(Samples samples, int from, int to) {
         int count = 0;
         for (int i = from + 1; i < to; i++) {
-            double change = samples.value(i) - samples.value(i - 1);
-            count += this == RESETS ? change < 0 ? 1 : 0 : change != 0 ? 1 : 0;
+            double before = samples.value(i - 1);
+            double value = samples.value(i);
+            boolean same = value == before || (Double.isNaN(value) && Double.isNaN(before));
+            count += (this == RESETS ? value < before : !same) ? 1 : 0;
         }
         return count;
     }
@@ -136,7 +140,7 @@ enum WindowFunction {
             return last - before;
         }
         long ms = samples.time(to - 1) - samples.time(to - 2);
-        return ms == 0 ? Double.NaN : (last < before ? last : last - before) * 1000 / ms;
+        return ms == 0 ? Series.NONE : (last < before ? last : last - before) * 1000 / ms;
     }
 
     /**
@@ -153,7 +157,7 @@ enum WindowFunction {
         }
         double sampled = (samples.time(to - 1) - samples.time(from)) / 1000.0;
         if (sampled == 0) {
-            return Double.NaN;
+            return Series.NONE;
         }
         double average = sampled / (to - from - 1);
         double before = (samples.time(from) - startMs) / 1000.0;
@@ -161,7 +165,7 @@ enum WindowFunction {
         before = before >= average * 1.1 ? average / 2 : before;
         after = after >= average * 1.1 ? average / 2 : after;
         if (this != DELTA && change > 0 && first >= 0) {
-            before = Math.min(before, sampled * (first / change));
+            before = Summary.lower(before, sampled * (first / change));
         }
         double whole = change * (sampled + before + after) / sampled;
         return this == RATE ? whole * 1000 / (endMs - startMs) : whole;

@@ -5,6 +5,7 @@ import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Summary;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,11 +47,25 @@ final class Windows {
         if (step == values.length || chunk.lastMs() <= ends.at(step) - rangeMs) {
             return; // between two ranges
         }
-        if (function.needsOnlySummary()) {
+        if (function == WindowFunction.AVG_OVER_TIME) {
+            chunk.summarize(this::intervalEnd, summary -> add(scaled(summary, chunk)));
+        } else if (function.needsOnlySummary()) {
             chunk.summarize(this::intervalEnd, this::add);
         } else {
             samples.addAll(chunk.points());
         }
+    }
+
+    /** The same with a sum that does not overflow; see {@link Statistics#SCALE}. */
+    private static Summary scaled(Summary of, Chunk chunk) {
+        double sum = of.sum() * Statistics.SCALE;
+        if (!Double.isFinite(sum)) {
+            Points points = chunk.points().between(of.firstMs(), of.lastMs());
+            sum = IntStream.range(0, points.size())
+                    .mapToDouble(i -> points.number(i) * Statistics.SCALE)
+                    .sum();
+        }
+        return new Summary(of.firstMs(), of.lastMs(), of.count(), sum, of.min(), of.max(), of.first(), of.last());
     }
 
     private void add(Summary summary) {
@@ -87,6 +102,10 @@ final class Windows {
         int to = 0;
         for (; step < values.length && ends.at(step) < atMs; step++) {
             long endMs = ends.at(step);
+            if (step > 0 && ends.stepMs() == 0 && parameters.length == 0) {
+                values[step] = values[0];
+                continue;
+            }
             if (function.needsOnlySummary()) {
                 values[step] = ofSummaries(endMs);
                 continue;
@@ -113,7 +132,7 @@ final class Windows {
         return all == null
                         || (seriesEnds != null
                                 && seriesEnds.between(all.lastMs() + 1, endMs).size() > 0)
-                ? Double.NaN
+                ? Series.NONE
                 : function.apply(all);
     }
 }

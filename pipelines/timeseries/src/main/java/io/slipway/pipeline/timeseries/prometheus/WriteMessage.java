@@ -125,7 +125,8 @@ final class WriteMessage {
             }
             for (Sample sample : samples) {
                 if (sample.bits() != STALE) {
-                    valid.add(new Point(metric, tags, sample.atMs(), Value.ofAny(Double.longBitsToDouble(sample.bits()))));
+                    valid.add(new Point(
+                            metric, tags, sample.atMs(), Value.ofAny(Double.longBitsToDouble(sample.bits()))));
                 } else {
                     ends.add(new Point(metric, tags, sample.atMs(), Value.of(0)));
                 }

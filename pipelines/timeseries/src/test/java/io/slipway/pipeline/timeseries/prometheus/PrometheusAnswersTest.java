@@ -94,7 +94,7 @@ class PrometheusAnswersTest {
         Map<String, Double> others = values(expected);
         assertThat(values.keySet()).as(parameters.toString()).isEqualTo(others.keySet());
         others.forEach((key, value) -> {
-            if (Double.isInfinite(value)) {
+            if (!Double.isFinite(value)) {
                 assertThat(values.get(key)).as(key).isEqualTo(value);
             } else {
                 assertThat(values.get(key)).as(key).isCloseTo(value, within(1e-9 * Math.max(1, Math.abs(value))));
@@ -106,7 +106,7 @@ class PrometheusAnswersTest {
         }
     }
 
-    /** Each value by its labels and time, without those that are no number: they are not stored and not shown. */
+    /** Each value by its labels and time. */
     private static Map<String, Double> values(JsonNode data) {
         JsonNode result = data.has("result") ? data.path("result") : data;
         Map<String, Double> values = new TreeMap<>();
@@ -126,9 +126,7 @@ class PrometheusAnswersTest {
 
     private static void put(Map<String, Double> values, String labels, JsonNode value) {
         String text = value.path(1).asText();
-        if (!text.equals("NaN")) {
-            values.put(labels + " at " + value.path(0).asLong(), Double.parseDouble(text.replace("Inf", "Infinity")));
-        }
+        values.put(labels + " at " + value.path(0).asLong(), Double.parseDouble(text.replace("Inf", "Infinity")));
     }
 
     private static Map<String, String> labels(JsonNode metric) {

@@ -203,6 +203,22 @@ class PrometheusApiTest {
     }
 
     @Test
+    void answersWithStoredNamesOnRequest() throws IOException {
+        add("weather.now", START, 3, Map.of("place.city", "Köln"));
+
+        assertThat(answer(200, "query", "query=sum by (place_city, __name__) (weather_now)", "names=stored")
+                        .findPath("metric")
+                        .toString())
+                .isEqualTo("{\"__name__\":\"weather.now\",\"place.city\":\"Köln\"}");
+        assertThat(answer(200, "labels", "match[]=weather.now", "names=stored")
+                        .path("data")
+                        .toString())
+                .isEqualTo("[\"__name__\",\"place.city\"]");
+        assertThat(answer(400, "labels", "names=raw").path("error").asText())
+                .isEqualTo("names is 'raw', expected stored");
+    }
+
+    @Test
     void keepsSeriesWithSimilarNamesApart() throws IOException {
         add("power_kw", START, 8, Map.of("site", "north"));
         add("weather", START, 1, Map.of("place.city", "Bonn"));
@@ -228,9 +244,16 @@ class PrometheusApiTest {
                 "requests[5m] + 1          | a range such as [5m] needs a function",
                 "rate(requests)            | rate needs a range",
                 "top(3, requests)          | function 'top' is not supported, expected one of abs, absent",
-                "histogram_avg(requests)   | function 'histogram_avg' is not supported, native histograms are not"
-                        + " stored",
-                "requests @ 1700000000     | @ is not supported, use offset",
+                "limitk(1, requests)       | function 'limitk' is not supported, use topk",
+                "requests @ noon           | 'noon' is not a time in seconds, start() or end()",
+                "requests @ 1 @ 2          | unexpected '@ 2'",
+                "requests @ 1e300          | seconds are out of range",
+                "requests offset 1m [5m]   | and offset or @ after it",
+                "rate(requests[1m - 2m])   | the duration is -60",
+                "rate(requests[1m / 0])    | +Inf seconds are out of range",
+                "topk(NaN, requests)       | topk needs a number of series, not NaN",
+                "count_values('', requests) | count_values: '' is not the name of a label",
+                "requests < on (site) power.kw | several series have the labels {site=north} on the left",
                 "topk(requests, 3)         | topk needs a number, not series, as argument 1",
                 "topk(requests)            | topk has 1 arguments, expected topk(5, power)",
                 "1 > 2                     | a comparison of two numbers needs 'bool'",

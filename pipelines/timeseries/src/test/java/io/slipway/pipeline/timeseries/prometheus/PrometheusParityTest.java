@@ -51,6 +51,8 @@ class PrometheusParityTest {
     private static final List<String> QUERIES = List.of(
             "busy",
             "sum(busy)",
+            "SUM(busy @ 1700000001.5) + sum(gap @ start())",
+            "count((gap - gap) / 0)",
             "absent(gap)",
             "gap offset 2s",
             "timestamp(gap)",

@@ -79,7 +79,7 @@ class LongRangesTest {
         return json(prometheus.respond(new Request(
                 "GET",
                 "/api/v1/query_range",
-                Map.of("query", query, "start", "" + start, "end", "" + end, "step", "" + step),
+                Map.of("query", query, "start", "" + start, "end", "" + end, "step", "" + step, "lookback_delta", "7d"),
                 new byte[0])));
     }
 

@@ -124,7 +124,8 @@ class ExpiryTest {
 
         assertThat(points("power")).isEmpty();
         assertThat(queried()).containsExactly(2.0, 8.0, 2.0, 6.0, 6.0);
-        assertThat(store.storage().series(Track.pointsOf("power:avg_1h"), Selection.ALL)).containsExactly("");
+        assertThat(store.storage().series(Track.pointsOf("power:avg_1h"), Selection.ALL))
+                .containsExactly("");
 
         addWithoutTags(10, Double.NaN);
         assertThat(queried()).as("with only a late NaN").containsExactly(2.0, 8.0, 2.0, 6.0, 6.0);
