@@ -1,6 +1,5 @@
 package io.slipway.pipeline.timeseries.chunks;
 
-import io.slipway.pipeline.timeseries.core.Listing;
 import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.TagFilter;
 import java.util.ArrayList;
@@ -9,12 +8,10 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.IntConsumer;
-import org.roaringbitmap.buffer.ImmutableRoaringBitmap;
 
 /**
  * Numbers the series of the shared log from 0, for all tracks together. It indexes them when a query first needs that,

@@ -1,6 +1,5 @@
 package io.slipway.pipeline.timeseries.chunks;
 
-import io.slipway.pipeline.timeseries.core.Listing;
 import io.slipway.pipeline.timeseries.core.Value;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -10,7 +9,6 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.roaringbitmap.buffer.BufferBitSetUtil;
 
 /**
  * Points of one track and bucket from the shared log, in memory. Neighbours with the same version and time are a run,

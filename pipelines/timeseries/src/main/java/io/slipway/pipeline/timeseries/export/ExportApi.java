@@ -111,7 +111,8 @@ public final class ExportApi implements Endpoint {
     private static long time(String name, String text, long otherwise) {
         try {
             if (text.matches("\\d{4}-\\d\\d-\\d\\d")) {
-                return Instant.parse(text + (name.equals("end") ? "T23:59:59.999Z" : "T00:00:00Z")).toEpochMilli();
+                return Instant.parse(text + (name.equals("end") ? "T23:59:59.999Z" : "T00:00:00Z"))
+                        .toEpochMilli();
             }
             return text.isEmpty()
                     ? otherwise

@@ -1,7 +1,5 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
-import java.util.Comparator;
-import java.util.Collections;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.slipway.pipeline.timeseries.testing.CassandraServer;
@@ -17,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -89,7 +89,8 @@ final class PipelineSide extends Side {
     /** Those in the newest release of the package, with the defaults of its options. */
     private static List<String> jvmOptions(String main) throws IOException {
         Path releases = Checkout.path("universe-packages/packages/T/timeseries");
-        Path newest = releases.resolve(Collections.max(List.of(releases.toFile().list()), Comparator.comparing(Integer::valueOf)));
+        Path newest = releases.resolve(
+                Collections.max(List.of(releases.toFile().list()), Comparator.comparing(Integer::valueOf)));
         JsonNode schema =
                 new JsonMapper().readTree(newest.resolve("config.json").toFile());
         String options = Pattern.compile("exec java (.*) -cp \\S+ " + main)

@@ -174,7 +174,8 @@ class UserFileTest {
     @Test
     void asksInsteadOfGuessingTheEncoding() throws IOException {
         UserFile file = file(POWER.getBytes(Charset.forName("windows-1251")));
-        Files.write(file.path(), "2024-03-26 15:00:00,\u042e\u0433,1\n".getBytes(Charset.forName("windows-1251")), APPEND);
+        Files.write(
+                file.path(), "2024-03-26 15:00:00,\u042e\u0433,1\n".getBytes(Charset.forName("windows-1251")), APPEND);
         Understanding understanding = file.understand(options("zone=UTC"), NOW, Layouts.DEFAULTS);
         file.read(understanding, summary, points -> {});
 
@@ -524,7 +525,9 @@ class UserFileTest {
 
         assertThat(question.option()).isEqualTo(option);
         assertThat(question.choices()).contains(answer);
-        assertThat(points(content, "zone=UTC; first-year=2000; " + option + "=" + answer).get(0)).contains(first);
+        assertThat(points(content, "zone=UTC; first-year=2000; " + option + "=" + answer)
+                        .get(0))
+                .contains(first);
     }
 
     @ParameterizedTest

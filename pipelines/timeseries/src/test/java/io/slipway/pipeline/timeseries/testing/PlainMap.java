@@ -60,8 +60,7 @@ public final class PlainMap implements Storage, RowStorage {
     /** What {@link PointSource#list} should return for a selection of whole buckets. */
     public Set<String> expected(Selection selection, Listing listing) {
         Set<String> found = new HashSet<>();
-        selected(TRACK, selection)
-                .forEach(one -> listing.of(Series.tagsOf(one.series()), found::add));
+        selected(TRACK, selection).forEach(one -> listing.of(Series.tagsOf(one.series()), found::add));
         return found;
     }
 
