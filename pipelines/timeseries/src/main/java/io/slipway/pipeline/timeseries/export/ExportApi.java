@@ -2,6 +2,7 @@ package io.slipway.pipeline.timeseries.export;
 
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Details;
 import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Points;
 import io.slipway.pipeline.timeseries.core.Selection;
@@ -22,6 +23,8 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -122,14 +125,16 @@ public final class ExportApi implements Endpoint {
         } catch (DateTimeException | ArithmeticException e) {
             throw new IllegalArgumentException(
                     name + " is '" + text
-                            + "', expected a time such as 2026-01-31T00:00:00Z, a day in UTC, or milliseconds since 1970",
+                            + "', expected a time such as 2026-01-31T00:00:00Z, a day in UTC,"
+                            + " or milliseconds since 1970",
                     e);
         }
     }
 
     /** Finds the names of all tags, with their columns. Points with details have to be read for that. */
     private Map<String, String> tagColumns(Wanted selection) {
-        Set<String> names = new TreeSet<>();
+        // The details come last, so that they move no other column.
+        Set<String> names = new TreeSet<>(Comparator.comparing(Details::has).thenComparing(name -> name));
         for (String metric : selection.metrics()) {
             Track track = Track.pointsOf(metric);
             var wanted = new Selection(
@@ -149,7 +154,8 @@ public final class ExportApi implements Endpoint {
                 });
             }
         }
-        return names.stream().collect(Collectors.toMap(name -> name, ExportApi::column, (a, b) -> a, TreeMap::new));
+        return names.stream()
+                .collect(Collectors.toMap(name -> name, ExportApi::column, (a, b) -> a, LinkedHashMap::new));
     }
 
     /** Tags that would have the name of another column, or look like one with a prefix, get a prefix. */

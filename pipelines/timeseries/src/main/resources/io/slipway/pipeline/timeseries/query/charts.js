@@ -1,6 +1,7 @@
 // The bars and the map, and what all charts share.
 export const MOST_GROUPS = 6;
-export const number = new Intl.NumberFormat(undefined, { maximumFractionDigits: 0, maximumSignificantDigits: 6, roundingPriority: "morePrecision" });
+export const number = new Intl.NumberFormat(undefined,
+  { maximumFractionDigits: 0, maximumSignificantDigits: 6, roundingPriority: "morePrecision" });
 export const color = index => `var(--c${Math.min(index, MOST_GROUPS)})`;
 export const at = id => document.getElementById(id);
 

@@ -46,7 +46,8 @@ export function address() {
 /** Takes the choices from the address. What it lacks gets its default. */
 export function recall() {
   const given = new URLSearchParams(location.hash.slice(1));
-  const mistake = (name, expected) => view.mistakes.push(`The address has ${name}=${given.get(name) ?? ""}, which is ignored; expected ${expected}.`);
+  const mistake = (name, expected) => view.mistakes.push(
+    `The address has ${name}=${given.get(name) ?? ""}, which is ignored; expected ${expected}.`);
   view.mistakes = [];
   at("controls").reset();
   if (!given.has("range") && (given.has("from") || given.has("to"))) given.set("range", "dates");
@@ -58,7 +59,8 @@ export function recall() {
     if (value === null) continue;
     const known = !control.options || [...control.options].some(o => o.value === value);
     if (id === "zone" ? !isZone(value) : !known && ["aggregator", "range"].includes(id)) {
-      mistake(id, id === "zone" ? "a time zone such as Europe/Berlin" : `one of ${[...control.options].map(o => o.value).join(", ")}`);
+      const values = [...control.options].map(o => o.value).join(", ");
+      mistake(id, id === "zone" ? "a time zone such as Europe/Berlin" : `one of ${values}`);
       continue;
     }
     if (FOLLOWING.includes(id)) control.dataset.chosen = value;
@@ -71,9 +73,11 @@ export function recall() {
   }
   const [start, end] = ["start", "end"].map(name => near(Date.parse(given.get(name))));
   view.zoom = start <= end ? { start, end } : null;
-  if (!view.zoom && (given.has("start") || given.has("end"))) mistake("start", "a time such as 2026-01-31T00:00Z, and a later end");
+  if (!view.zoom && (given.has("start") || given.has("end"))) {
+    mistake("start", "a time such as 2026-01-31T00:00Z, and a later end");
+  }
   const metrics = [...new Set(given.getAll("metric"))];
   view.more = metrics.slice(1, MOST_METRICS);
-  if (metrics.length > MOST_METRICS) view.mistakes.push(`Only the first ${MOST_METRICS} metrics of the address are shown.`);
+  if (metrics.length > MOST_METRICS) view.mistakes.push(`Only the first ${MOST_METRICS} metrics are shown.`);
   at("dates").hidden = at("range").value !== "dates";
 }

@@ -5,7 +5,8 @@ import { send } from "./reading.js";
 const PART_BYTES = 8 * 1024 * 1024, POLL_MS = 300, MOST_CHOICES = 30;
 const count = (amount, word) => `${number.format(amount)} ${word}${amount === 1 ? "" : "s"}`;
 const say = text => { at("load-state").textContent = text; };
-const forget = path => fetch(path, { method: "DELETE", keepalive: true }).catch(() => { /* It expires after an hour. */ });
+const forget = path => fetch(path, { method: "DELETE", keepalive: true })
+  .catch(() => { /* It expires after an hour. */ });
 
 function table(names, rows) {
   const made = html("table", at("load-body"));
@@ -20,7 +21,9 @@ function choose(choices, signal, input) {
   const form = html("form", at("load-body"));
   return new Promise((resolve, reject) => {
     signal.addEventListener("abort", () => reject(signal.reason));
-    for (const choice of choices) Object.assign(html("button", form, choice), { type: "button", onclick: () => resolve(choice) });
+    for (const choice of choices) {
+      Object.assign(html("button", form, choice), { type: "button", onclick: () => resolve(choice) });
+    }
     if (input) form.append(input, html("button", null, "Answer"));
     form.onsubmit = event => {
       event.preventDefault();
@@ -42,22 +45,26 @@ function preview({ kind, columns, remarks, options, result }) {
   const quoted = text => /^[\w./:=,@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
   say(`${kind}, ${count(result.rows, "row")}`);
   table(["Column", "Use", "Examples"], columns.map(({ name, use, examples }) => [name, use, examples.join(" | ")]));
-  line(`${count(result.points, "point")} of ${result.metrics.join(", ")}, from ${result.start} to ${result.end}. The first ones:`);
+  line(`${count(result.points, "point")} of ${result.metrics.join(", ")}, from ${result.start} to ${result.end}.`
+    + ` The first ones:`);
   table(["Time", "Metric", "Value", "Tags"], result.first.map(({ time, metric, value, tags }) => (
     [time, metric, value, Object.entries(tags).map(tag => tag.join("=")).join(" ")])));
   if (result.rejected) {
-    line(`${count(result.rejected, "row")} will be left out${result.rejected > result.rejections.length ? ", such as" : ""}:`);
+    const some = result.rejected > result.rejections.length ? ", such as" : "";
+    line(`${count(result.rejected, "row")} will be left out${some}:`);
     table(["Line", "Reason"], result.rejections.map(row => [row.line, row.reason]));
   }
   for (const note of [...remarks, ...result.warnings]) line(`Note: ${note}.`);
-  line(`Options of the command: ${Object.entries(options).map(([name, text]) => `--${name} ${quoted(text)}`).join(" ")}`);
+  const written = Object.entries(options).map(([name, text]) => `--${name} ${quoted(text)}`);
+  line(`Options of the command: ${written.join(" ")}`);
 }
 
 async function run(path, work, options, signal) {
   at("load-body").replaceChildren();
   let file = await send(`${path}/${work}?${new URLSearchParams(options)}`, { method: "POST", signal });
   while (["checking", "loading"].includes(file.state)) {
-    say(`${file.state === "loading" ? "Storing" : "Checking"}: ${Math.floor(100 * file.bytesRead / Math.max(1, file.bytes))} %`);
+    const percent = Math.floor(100 * file.bytesRead / Math.max(1, file.bytes));
+    say(`${file.state === "loading" ? "Storing" : "Checking"}: ${percent} %`);
     await new Promise(resolve => setTimeout(resolve, POLL_MS));
     file = await send(path, { signal });
   }

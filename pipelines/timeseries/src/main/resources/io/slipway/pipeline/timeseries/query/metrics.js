@@ -50,8 +50,11 @@ export async function extentOf(metric, zone, signal) {
 /** Forgets what it has learned, after a file was loaded. */
 export const forgetMetrics = () => known.clear();
 
+/** A span that follows the clock keeps its key for a while. */
+const keyOf = (name, tag, { start, end }) => JSON.stringify([name, tag, Math.round(start / MINUTE), end - start]);
+
 /** The number of values that a tag has in a span. */
-export const valuesOf = (name, tag, span, signal) => cached(JSON.stringify([name, tag, Math.round(span.start / HOUR), Math.round(span.end / HOUR)]), async () => {
+export const valuesOf = (name, tag, span, signal) => cached(keyOf(name, tag, span), async () => {
   const values = new Set(), aggregators = [{ name: "count", sampling: { value: 100, unit: "years" } }];
   await inParts({
     span, edges: [span.start, span.end + 1], signal,
@@ -64,12 +67,15 @@ export const valuesOf = (name, tag, span, signal) => cached(JSON.stringify([name
 
 /** The usual distance between points in the two hours up to `last`; undefined if they are rarer. */
 export const paceOf = (name, last, signal) => cached(`pace ${name}`, async () => {
-  const aggregators = [{ name: "count", sampling: { value: 30, unit: "seconds" }, align_sampling: true, align_start_time: true }];
+  const sampling = { value: 30, unit: "seconds" };
+  const aggregators = [{ name: "count", sampling, align_sampling: true, align_start_time: true }];
   let times = [];
   await inParts({
     span: { start: last - 2 * HOUR, end: last }, edges: [last - 2 * HOUR, last + 1], signal,
     request: () => ({ metrics: [{ name, exclude_tags: true, aggregators }] }),
-    take: (part, [{ results }]) => { times = results.flatMap(result => result.values.map(([ms]) => ms)).concat(times); },
+    take: (part, [{ results }]) => {
+      times = results.flatMap(result => result.values.map(([ms]) => ms)).concat(times);
+    },
   });
   const gaps = times.slice(1).map((ms, i) => ms - times[i]).sort((a, b) => a - b);
   return gaps[gaps.length >> 1];

@@ -12,7 +12,9 @@ import { report, watchStore } from "./status.js";
 import { DAY, INTERVALS, MINUTE, dayOf, edgesOf, endOfDay, finest, near, startOfDay, timeText } from "./times.js";
 
 const MOST_SLOTS = 2000, FINE_SLOTS = 400, GOOD_SLOTS = 90, MANY_GROUPS = 100, MOST_BARS = 20;
-const state = { live: true, busy: false, again: false, stop: new AbortController(), pictures: [], key: "", timer: 0, switched: false };
+const state = {
+  live: true, busy: false, again: false, stop: new AbortController(), pictures: [], key: "", timer: 0, switched: false,
+};
 const panels = [];
 const ask = path => Reading.ask(path, null, state.stop.signal);
 const named = names => names.map(name => [name, name]);
@@ -38,11 +40,13 @@ async function span(metrics, zone) {
 /** The time axis of all charts. */
 function axisOf(during, zone, fine, remarks) {
   const fitting = INTERVALS.filter(step => (during.end - during.start) / step.length <= MOST_SLOTS);
-  options(at("interval"), [["auto", "automatic"], ...andChosen(fitting.map(step => step.name), "interval").filter(([name]) => name !== "auto")]);
+  const offered = andChosen(["auto", ...fitting.map(step => step.name)], "interval");
+  options(at("interval"), [["auto", "automatic"], ...offered.slice(1)]);
   const wanted = at("interval").value;
   const step = fitting.find(one => one.name === wanted) ?? finest(during, fine ? FINE_SLOTS : GOOD_SLOTS);
   if (![step.name, "auto"].includes(wanted)) {
-    const cause = INTERVALS.some(one => one.name === wanted) ? `gives more than ${MOST_SLOTS} steps; choose a shorter time` : "is not on the list";
+    const cause = INTERVALS.some(one => one.name === wanted)
+      ? `gives more than ${MOST_SLOTS} steps; choose a shorter time` : "is not on the list";
     remarks.push(`The interval is ${step.name}, because “${wanted}” ${cause}.`);
   }
   return { zone, step, edges: edgesOf(during, step, zone), during };
@@ -89,7 +93,7 @@ function offerTags({ metric, kind, names, tag, aggregator }, remarks) {
   at("filter-value").parentElement.hidden = !at("filter-tag").value;
 }
 
-/** A filter applies to the first metric, and to others that have its tag. A few lines get finer intervals than columns. */
+/** A filter applies to the first metric, and to others that have its tag. A few lines get finer intervals. */
 function picturesOf(metrics, during, zone, remarks) {
   const fine = metrics.every(one => !["count", "sum"].includes(one.aggregator) && (one.kind.tags.get(one.tag) ?? 1) <= MANY_GROUPS);
   const axis = axisOf(during, zone, fine, remarks), filter = at("filter-tag").value, value = at("filter-value").value;
@@ -232,7 +236,7 @@ async function draw() {
   const during = await span(sources, zone);
   showStrays(during?.strays ?? [], zone);
   if (!during) return showNothing(`There are no points of ${shown.join(" or ")}.`);
-  if (during.start > during.end) return showNothing("The time from “From” to “To” is empty; choose other days.");
+  if (during.start > during.end) return showNothing("The day in “From” is after the last day.");
   const metrics = await Promise.all(sources.map(source => describe(source, during, signal)));
   offerTags(metrics[0], remarks);
   const pictures = picturesOf(metrics, during, zone, remarks), [made] = pictures, { kind } = metrics[0];

@@ -91,6 +91,7 @@ class ExportApiTest {
         var summary = new Summary();
         file.read(file.understand(new Options(Map.of()), Instant.EPOCH, Layouts.DEFAULTS), summary, loaded::addAll);
 
+        assertThat(Files.readAllLines(path).get(0)).endsWith(",_nanos,_text");
         assertThat(summary.firstRejection()).isEmpty();
         assertThat(loaded).containsExactlyInAnyOrderElementsOf(points);
     }

@@ -130,7 +130,8 @@ class OtlpApiTest {
         export(delta.formatted(2));
         var answer = export("""
                 metrics {name: "shake" gauge {
-                  data_points {time_unix_nano: 60000000100 as_int: 1} data_points {time_unix_nano: 60000000200 as_int: 2}}}
+                  data_points {time_unix_nano: 60000000100 as_int: 1}
+                  data_points {time_unix_nano: 60000000200 as_int: 2}}}
                 """);
 
         assertThat(answer.hasPartialSuccess()).isFalse();

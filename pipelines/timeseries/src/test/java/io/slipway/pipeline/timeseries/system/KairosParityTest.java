@@ -48,6 +48,7 @@ class KairosParityTest {
             theirs.post("/api/v1/datapoints", crimes());
             for (HttpJson either : List.of(query.http(), theirs)) {
                 either.post("/api/v1/datapoints", mixed());
+                either.post("/api/v1/datapoints", metric("d", "a", new double[][] {{T, 5}}));
             }
             Await.despiteErrors(
                     "KairosDB has stored everything",
@@ -119,7 +120,6 @@ class KairosParityTest {
                 metric("m", "b", new double[][] {{T, 10}, {T + hour, 30.5}, {T + 900 * hour, 1e-3}, {T - 5, 12345678.5}
                 }),
                 metric("d", "a", new double[][] {{T, 1}}),
-                metric("d", "a", new double[][] {{T, 5}}),
                 metric("d", "b", new double[][] {{T, 7}, {T + 1, 0}}),
                 metric("d", "c, \"x\"=y: {é}", new double[][] {{T, 7.5}}));
     }
