@@ -2,6 +2,7 @@ package io.slipway.pipeline.timeseries.otlp;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceResponse;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -36,13 +37,14 @@ public record OtlpApi(Store store, LongAdder written) implements Endpoint {
         if (!request.method().equals("POST")) {
             return Response.error(405, request.path() + " does not support " + request.method() + ", expected POST");
         }
-        if (!request.contentType().startsWith(PROTOBUF)) {
+        boolean json = request.contentType().startsWith("application/json");
+        if (!json && !request.contentType().startsWith(PROTOBUF)) {
             return Response.json(
                     415,
                     Map.of(
                             "message",
                             "the content type is '" + request.contentType() + "', expected " + PROTOBUF
-                                    + "; choose the protocol http/protobuf"));
+                                    + " or application/json"));
         }
         var writer = new PointWriter(store);
         var message = new MetricsMessage((points, ends) -> {
@@ -51,18 +53,33 @@ public record OtlpApi(Store store, LongAdder written) implements Endpoint {
             written.add(points.size());
         });
         try {
-            ExportMetricsServiceResponse answer = message.read(request.unpackedBody());
-            return new Response(200, PROTOBUF, answer::writeTo);
+            byte[] body = request.unpackedBody();
+            ExportMetricsServiceResponse answer = message.read(
+                    json ? JsonEncoding.toProtobuf(body, ExportMetricsServiceRequest.getDescriptor()) : body);
+            return json ? inJson(answer) : new Response(200, PROTOBUF, answer::writeTo);
         } catch (Request.TooLongException e) {
-            return error(413, String.valueOf(e.getMessage()));
+            return error(json, 413, String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return error(400, "the body is not an ExportMetricsServiceRequest: " + e.getMessage());
+            return error(json, 400, "the body is not an ExportMetricsServiceRequest: " + e.getMessage());
         } catch (StoreException e) {
-            return error(e.status(), String.valueOf(e.getMessage()));
+            return error(json, e.status(), String.valueOf(e.getMessage()));
         }
     }
 
-    private static Response error(int status, String text) {
+    private static Response inJson(ExportMetricsServiceResponse answer) {
+        var part = answer.getPartialSuccess();
+        var fields = Map.of(
+                "rejectedDataPoints",
+                Long.toString(part.getRejectedDataPoints()),
+                "errorMessage",
+                part.getErrorMessage());
+        return Response.json(200, answer.hasPartialSuccess() ? Map.of("partialSuccess", fields) : Map.of());
+    }
+
+    private static Response error(boolean json, int status, String text) {
+        if (json) {
+            return Response.json(status, Map.of("message", text));
+        }
         UnknownFieldSet.Field message = UnknownFieldSet.Field.newBuilder()
                 .addLengthDelimited(ByteString.copyFromUtf8(text))
                 .build();

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.otlp;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
@@ -185,8 +186,40 @@ class OtlpApiTest {
     }
 
     @Test
+    void storesJson() throws IOException {
+        var out = new ByteArrayOutputStream();
+        post("application/json", """
+                {"resourceMetrics": [{"later": {"a": [1]}, "scopeMetrics": [{"scope": null, "metrics": [
+                  {"name": "sent", "sum": {"aggregationTemporality": 1, "isMonotonic": true, "dataPoints": [
+                    {"asInt": "-9007199254740993", "timeUnixNano": "60000000000",
+                     "attributes": [{"key": "code", "value": {"intValue": 200}}],
+                     "exemplars": [{"traceId": "5B8EFFF798038103D269B633813FC60C", "spanId": "EEE19B7EC3C1B174"}]},
+                    {"asDouble": 1}]}},
+                  {"name": "wait", "histogram": {"dataPoints": [{"timeUnixNano": 60000000000, "count": 3,
+                    "sum": 2.5, "bucketCounts": [1, "2"], "explicitBounds": [0.5]}]}}]}]}]}
+                """.getBytes(UTF_8)).body().writeTo(out);
+
+        assertThat(points())
+                .containsExactly(
+                        "sent{code=200,temporality=delta} -9007199254740993",
+                        "wait_bucket{le=+Inf,source=otlp} 3",
+                        "wait_bucket{le=0.5,source=otlp} 1",
+                        "wait_count{source=otlp} 3",
+                        "wait_sum{source=otlp} 2.5");
+        assertThat(out.toString(UTF_8)).contains("\"rejectedDataPoints\":\"1\"", "a data point has no time");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "[]", "{} {}", "{'resourceMetrics':[", "{'resourceMetrics':[{'schemaUrl':{}}]}"})
+    void refusesInvalidJson(String body) {
+        assertThat(post("application/json", body.replace('\'', '"').getBytes(UTF_8))
+                        .status())
+                .isEqualTo(400);
+    }
+
+    @Test
     void refusesOtherBodies() {
-        assertThat(post("application/json", new byte[] {'{', '}'}).status()).isEqualTo(415);
+        assertThat(post("text/plain", new byte[] {'{', '}'}).status()).isEqualTo(415);
         assertThat(post(PROTOBUF, new byte[] {10, 9, 1}).status()).isEqualTo(400);
     }
 }
