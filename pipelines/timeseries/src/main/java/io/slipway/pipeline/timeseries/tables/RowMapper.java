@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ final class RowMapper {
         if (row.problem() != null) {
             throw new IllegalArgumentException(row.problem());
         }
-        if (columns != bound) {
+        if (!columns.equals(bound)) {
             bind(columns);
         }
         Tags all = tags(row);
@@ -88,7 +89,7 @@ final class RowMapper {
             if (points.isEmpty()) {
                 Instant at = time(row, all);
                 atMs = at.toEpochMilli();
-                int nanos = at.getNano() % 1_000_000;
+                int nanos = at.get(ChronoField.NANO_OF_SECOND) % 1_000_000;
                 dropsNanos |= nanos > 0 && !mapping.given().keepsNanos;
                 all = Details.withNanos(all, mapping.given().keepsNanos ? nanos : 0);
             }

@@ -1,6 +1,6 @@
 // PageTest's viewer. It does the steps in the address's query, each when the page rests, and logs what it sees.
 /* global document, location, history, MouseEvent, MutationObserver, CanvasRenderingContext2D */
-/* global DataTransfer, DragEvent, File, HTMLAnchorElement, URL */
+/* global DataTransfer, DragEvent, HTMLAnchorElement */
 const at = id => document.getElementById(id);
 const log = document.body.appendChild(document.createElement("pre"));
 const steps = location.search.slice(1).split(",").filter(Boolean);
