@@ -68,8 +68,11 @@ final class SegmentReader {
         List<Integer> starts = new ArrayList<>(List.of(0));
         int end = Math.min(segment.content().blocks(), firstBlock + GROUP_BLOCKS);
         for (int number = firstBlock; number < end; number++) {
-            new Block(manifest, segment, number, false)
-                    .index(position -> true, UnaryOperator.identity())
+            // Not kept, because a query that needs the index of every group needs few blocks.
+            byte[] part = new Block(manifest, segment, number, false)
+                    .read(List.of(BlockIndex.INDEX))
+                    .get(0);
+            new BlockIndex(part, position -> true, UnaryOperator.identity())
                     .entries()
                     .forEach(entry -> series.add(entry.series()));
             starts.add(series.size());
@@ -111,10 +114,9 @@ final class SegmentReader {
             return chunk;
         }
 
-        /** The texts are interned, because each bucket repeats the series of the others. */
         private BlockReader whole(int number) {
             var block = new Block(manifest, segment, number, false);
-            return new BlockReader(block.index(position -> true, String::intern), block, filter::accepts, pagesAtOnce);
+            return new BlockReader(block.index(position -> true), block, filter::accepts, pagesAtOnce);
         }
 
         private @Nullable BlockReader matching(int number, TagFilter indexable) {
@@ -133,7 +135,7 @@ final class SegmentReader {
             }
             var block = new Block(manifest, segment, number, count * FEW_CHUNKS < end - start);
             return new BlockReader(
-                    block.index(position -> chunks.contains(start + position), String::intern),
+                    block.index(position -> chunks.contains(start + position)),
                     block,
                     entry -> filter.overlaps(entry.firstMs(), entry.lastMs()),
                     pagesAtOnce);
@@ -153,9 +155,12 @@ final class SegmentReader {
             this.number = number;
         }
 
-        /** The index is kept as it is stored, which takes a tenth of the memory or less. */
-        BlockIndex index(IntPredicate wanted, UnaryOperator<String> share) {
-            return new BlockIndex(read(List.of(BlockIndex.INDEX), true).get(0), wanted, share);
+        /**
+         * The index is kept as it is stored, which takes a tenth of the memory or less. Its texts are interned, because
+         * each bucket repeats the series of the others.
+         */
+        BlockIndex index(IntPredicate wanted) {
+            return new BlockIndex(read(List.of(BlockIndex.INDEX), true).get(0), wanted, String::intern);
         }
 
         @Override

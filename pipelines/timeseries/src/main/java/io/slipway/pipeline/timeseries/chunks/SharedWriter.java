@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.chunks;
 
+import java.util.BitSet;
 import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
@@ -8,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +30,8 @@ final class SharedWriter {
     /** How often a process looks for a new checkpoint while it writes the weight of the limit. */
     private static final int LOOKS = 64;
 
+    private static final int COUNTED_BITS = 24;
+
     /** A writer's number is stored as a time. */
     private static final long NUMBERS = 1L << 47;
 
@@ -48,7 +50,9 @@ final class SharedWriter {
     /** For each track, a version below that of its last lasting notice. */
     private final Map<Track, Long> announced = new HashMap<>();
 
-    private final Set<Integer> counted = new HashSet<>();
+    /** A bit for each series and each tail since the checkpoint. Few share one, so the weight is a little too low. */
+    private final BitSet counted = new BitSet();
+
     private boolean appending;
     private long checkpoint;
     private long written;
@@ -127,14 +131,21 @@ final class SharedWriter {
         StoredPoint last = null;
         for (StoredPoint point : points) {
             String series = Series.tagsOf(point.series());
-            weight += counted.add(series.hashCode()) ? SeriesIds.weight(series) : 0;
+            weight += isNew(series.hashCode()) ? SeriesIds.weight(series) : 0;
             if (last == null || last.atMs() != point.atMs()) {
                 weight += Tail.RUN_WEIGHT;
-                weight += counted.add(Objects.hash(point.metric(), point.bucket())) ? Tail.WEIGHT : 0;
+                weight += isNew(Objects.hash(point.metric(), point.bucket())) ? Tail.WEIGHT : 0;
             }
             last = point;
         }
         return weight;
+    }
+
+    private boolean isNew(int hash) {
+        int bit = (hash * 0x9E3779B9) >>> (Integer.SIZE - COUNTED_BITS);
+        boolean known = counted.get(bit);
+        counted.set(bit);
+        return !known;
     }
 
     private void appendWaiting() {

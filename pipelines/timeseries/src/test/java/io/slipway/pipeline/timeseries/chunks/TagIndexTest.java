@@ -137,7 +137,7 @@ class TagIndexTest {
                 .containsExactly(9999);
         assertThat(storage.list(PlainMap.TRACK, selection(), new Listing("pod")))
                 .hasSize(100);
-        assertThat(blockReads).hasValue(1);
+        assertThat(blockReads).as("its index and one page").hasValue(2);
     }
 
     @Test
