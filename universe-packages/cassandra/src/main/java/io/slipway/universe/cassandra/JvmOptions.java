@@ -60,6 +60,8 @@ final class JvmOptions {
         lines.add("-Dio.netty.tryReflectionSetAccessible=true");
         lines.add("-Dio.netty.allocator.useCacheForAllThreads=true");
         lines.add("-Djava.net.preferIPv4Stack=true");
+        // This clock only serves timeouts. Its default tick of 2 ms is a quarter of what an idle node costs.
+        lines.add("-Dcassandra.approximate_time_precision_ms=20");
         lines.addAll(MODULES);
         lines.add(property("java.io.tmpdir", sandbox + "/tmp"));
         lines.add(property("cassandra.config", "file://" + sandbox + "/conf/cassandra.yaml"));

@@ -63,6 +63,9 @@ public final class Sink {
     private static final int MAX_DOUBLINGS = 6;
     private static final long COMMIT_INTERVAL_MS = 500;
 
+    /** So few that they are still in the processor's cache when they are parsed. */
+    private static final int POLL_MESSAGES = 500;
+
     /** After this number of messages, completed writes are handled and new ones started, to keep the store busy. */
     private static final int MESSAGES_PER_ROUND = 256;
 
@@ -73,6 +76,9 @@ public final class Sink {
     private static final Duration BUSY_WAIT = Duration.ofMillis(2);
 
     private static final Duration IDLE_WAIT = Duration.ofMillis(200);
+
+    /** The pause of a sink that has read all messages. Without it, the broker is busy with requests for a few. */
+    private static final long REST_MS = 50;
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(15);
 
@@ -128,6 +134,7 @@ public final class Sink {
     private int inFlightBatches;
     private int inFlightLetters;
     private long committedAtMs;
+    private long caughtUpAtMs;
     private boolean paused;
     private boolean draining;
 
@@ -201,6 +208,10 @@ public final class Sink {
     }
 
     private void poll(Duration timeout) {
+        if (Math.abs(clock.millis() - caughtUpAtMs) < REST_MS) {
+            Pause.unlessInterrupted(BUSY_WAIT);
+            return;
+        }
         ConsumerRecords<byte[], byte[]> records;
         try {
             records = consumer.poll(timeout);
@@ -231,6 +242,11 @@ public final class Sink {
             }
         }
         messagesRead.add(records.count());
+        if (records.count() < POLL_MESSAGES
+                && records.nextOffsets().keySet().stream()
+                        .allMatch(partition -> consumer.currentLag(partition).orElse(0) == 0)) {
+            caughtUpAtMs = now;
+        }
     }
 
     /** Offsets that Kafka has deleted unread become one dead letter, so they are a problem until it is dismissed. */
@@ -551,11 +567,9 @@ public final class Sink {
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         config.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-        // So few that they are still in the processor's cache when they are parsed.
-        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 500);
-        // Otherwise the broker is busy with requests for a few rows.
-        config.put(ConsumerConfig.FETCH_MIN_BYTES_CONFIG, 256 * 1024);
-        config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 100);
+        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, POLL_MESSAGES);
+        // A fetch ends with the first message. An idle one holds up other requests to its broker for so long.
+        config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 2000);
         config.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, 30_000);
         return config;
     }

@@ -46,6 +46,7 @@ public final class CassandraServer implements AutoCloseable {
             "-Dio.netty.tryReflectionSetAccessible=true",
             "-Dio.netty.allocator.useCacheForAllThreads=true",
             "-Djava.net.preferIPv4Stack=true",
+            "-Dcassandra.approximate_time_precision_ms=20",
             "-Xss256k");
 
     private final Path folder;
