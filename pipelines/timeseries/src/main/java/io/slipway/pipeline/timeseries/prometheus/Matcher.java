@@ -37,10 +37,10 @@ record Matcher(String label, String text, @Nullable Pattern pattern, boolean neg
                 || (negated ? matches(stored) && matches(shown) : matches(stored) || matches(shown));
     }
 
-    /** As a condition on the tags of a series. */
-    TagFilter.Condition onTag() {
+    /** As a condition on the tag with a stored name. */
+    TagFilter.Condition onTag(String tag) {
         return pattern == null && !negated
-                ? TagFilter.Condition.oneOf(label, List.of(text), matches(""))
-                : TagFilter.Condition.matching(label, this::matches, matches(""));
+                ? TagFilter.Condition.oneOf(tag, List.of(text), matches(""))
+                : TagFilter.Condition.matching(tag, this::matches, matches(""));
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.pipeline.timeseries.prometheus;
 
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.core.TagFilter;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.serving.Endpoint;
 import io.slipway.pipeline.timeseries.serving.Request;
@@ -12,11 +13,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xerial.snappy.Snappy;
@@ -111,10 +110,11 @@ public final class RemoteReadApi implements Endpoint {
             if (query.startMs() > query.endMs()) {
                 return result;
             }
+            TagFilter wanted = filter(query);
             for (String metric : metrics.all()) {
                 checkpoint.run();
                 if (query.matchesMetric(metric, metrics.shown(metric))) {
-                    result.addAll(read(query, metric));
+                    result.addAll(read(query, metric, wanted));
                 }
             }
             SortedMap<String, String> labels = labels(READABLE, Map.of());
@@ -128,13 +128,9 @@ public final class RemoteReadApi implements Endpoint {
             return result;
         }
 
-        private Collection<RemoteReadSeries> read(RemoteReadQuery query, String metric) {
+        private Collection<RemoteReadSeries> read(RemoteReadQuery query, String metric, TagFilter wanted) {
             String name = metrics.shown(metric);
             Map<Tags, RemoteReadSeries> found = new LinkedHashMap<>();
-            Predicate<Tags> wanted = tags -> {
-                checkpoint.run();
-                return query.matches(labels(name, tags.values()));
-            };
             Function<Tags, RemoteReadSeries> create = tags -> {
                 points += SERIES_POINTS;
                 return new RemoteReadSeries(labels(name, tags.values()));
@@ -144,16 +140,38 @@ public final class RemoteReadApi implements Endpoint {
                 return count();
             });
             if (!found.isEmpty() && points <= maxPoints) {
-                store.readEnds(
-                        metric, query.startMs(), query.endMs(), found::containsKey, (tags, detail, atMs, value) -> {
-                            Objects.requireNonNull(found.get(tags)).end(atMs);
-                            return count();
-                        });
+                store.readEnds(metric, query.startMs(), query.endMs(), wanted, (tags, detail, atMs, value) -> {
+                    RemoteReadSeries series = found.get(tags);
+                    if (series == null) {
+                        return true;
+                    }
+                    series.end(atMs);
+                    return count();
+                });
             }
             if (points > maxPoints) {
                 throw new TooLargeException(metric, maxPoints);
             }
+            found.keySet().removeIf(tags -> !query.matches(labels(name, tags.values())));
             return found.values();
+        }
+
+        /** The matchers as conditions on tags, except for those on labels that {@link #labels} may rename. */
+        private TagFilter filter(RemoteReadQuery query) {
+            List<TagFilter.Condition> conditions = new ArrayList<>();
+            for (Matcher one : query.matchers()) {
+                String label = one.label();
+                if (label.equals(PIPELINE) && !pipeline.isEmpty()) {
+                    conditions.add(
+                            TagFilter.Condition.matching(label, value -> one.matches(pipeline), one.matches(pipeline)));
+                } else if (!label.equals(WriteMessage.NAME) && !label.endsWith("exported_" + PIPELINE)) {
+                    conditions.add(one.onTag(tagNames.all().stream()
+                            .filter(stored -> tagNames.shown(stored).equals(label))
+                            .findFirst()
+                            .orElse(label)));
+                }
+            }
+            return new TagFilter(conditions);
         }
 
         /** Returns whether there is room for the point. */

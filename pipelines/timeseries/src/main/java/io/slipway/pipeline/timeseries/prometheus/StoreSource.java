@@ -140,7 +140,7 @@ final class StoreSource implements Expression.Source {
     private static Selection selection(Expression.Selector selector, long startMs, long endMs) {
         var onTags = selector.matchers().stream()
                 .filter(matcher -> !matcher.label().equals(WriteMessage.NAME))
-                .map(Matcher::onTag)
+                .map(matcher -> matcher.onTag(matcher.label()))
                 .toList();
         return new Selection(startMs, endMs, new TagFilter(onTags));
     }
