@@ -125,7 +125,7 @@ final class SharedWriter {
         return CompletableFuture.allOf(parts.stream().map(Waiting::stored).toArray(CompletableFuture[]::new));
     }
 
-    /** What readers need for them: the points and their runs, and once for each checkpoint their series and their tails. */
+    /** What readers need for them: the points, their runs, and once for each checkpoint their series and tails. */
     private long weight(List<StoredPoint> points) {
         long weight = (long) Tail.POINT_WEIGHT * points.size();
         StoredPoint last = null;
