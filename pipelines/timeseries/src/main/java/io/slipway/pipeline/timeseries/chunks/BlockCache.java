@@ -12,24 +12,24 @@ final class BlockCache {
     private static final int ENTRY_BYTES = 200;
 
     /** @param part see {@link BlockIndex#INDEX}; negative for what is built */
-    record Key(UUID segment, int block, int part) {}
+    record PartKey(UUID segment, int block, int part) {}
 
     private record Cached(SoftReference<Object> content, int bytes) {}
 
     private final long maxBytes;
-    private final Map<Key, Cached> cache = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<PartKey, Cached> cache = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
     BlockCache(long maxBytes) {
         this.maxBytes = maxBytes;
     }
 
-    synchronized @Nullable Object find(Key key) {
+    synchronized @Nullable Object find(PartKey key) {
         Cached cached = cache.get(key);
         return cached == null ? null : cached.content.get();
     }
 
-    synchronized void keep(Key key, Object content, int size) {
+    synchronized void keep(PartKey key, Object content, int size) {
         Cached replaced = cache.put(key, new Cached(new SoftReference<>(content), size + ENTRY_BYTES));
         bytes += size + ENTRY_BYTES - (replaced == null ? 0 : replaced.bytes);
         for (Iterator<Cached> oldest = cache.values().iterator(); bytes > maxBytes; oldest.remove()) {

@@ -1,6 +1,6 @@
 package io.slipway.pipeline.timeseries.chunks;
 
-import io.slipway.pipeline.timeseries.chunks.BlockCache.Key;
+import io.slipway.pipeline.timeseries.chunks.BlockCache.PartKey;
 import io.slipway.pipeline.timeseries.core.Chunk;
 import io.slipway.pipeline.timeseries.core.Cursor;
 import io.slipway.pipeline.timeseries.core.Listing;
@@ -60,7 +60,7 @@ final class SegmentReader {
     }
 
     private Group group(Manifest manifest, Segment segment, int firstBlock) {
-        var key = new Key(segment.id(), firstBlock, TAG_INDEX);
+        var key = new PartKey(segment.id(), firstBlock, TAG_INDEX);
         if (cache.find(key) instanceof Group cached) {
             return cached;
         }
@@ -165,7 +165,7 @@ final class SegmentReader {
 
         @Override
         public byte[] summaries() {
-            var key = new Key(segment, number, BlockIndex.SUMMARIES);
+            var key = new PartKey(segment, number, BlockIndex.SUMMARIES);
             if (cache.find(key) instanceof byte[] cached) {
                 return cached;
             }
@@ -183,13 +183,13 @@ final class SegmentReader {
         private List<byte[]> read(List<Integer> numbers, boolean keep) {
             List<byte[]> parts = new ArrayList<>();
             while (parts.size() < numbers.size()
-                    && cache.find(new Key(segment, number, numbers.get(parts.size()))) instanceof byte[] part) {
+                    && cache.find(new PartKey(segment, number, numbers.get(parts.size()))) instanceof byte[] part) {
                 parts.add(part);
             }
             if (parts.size() < numbers.size()) {
                 parts = fetch(numbers);
                 for (int i = 0; keep && i < parts.size(); i++) {
-                    cache.keep(new Key(segment, number, numbers.get(i)), parts.get(i), parts.get(i).length);
+                    cache.keep(new PartKey(segment, number, numbers.get(i)), parts.get(i), parts.get(i).length);
                 }
             }
             return parts;

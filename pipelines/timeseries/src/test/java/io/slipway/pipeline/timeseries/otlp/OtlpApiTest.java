@@ -202,10 +202,10 @@ class OtlpApiTest {
         assertThat(points())
                 .containsExactly(
                         "sent{code=200,temporality=delta} -9007199254740993",
-                        "wait_bucket{le=+Inf,source=otlp} 3",
-                        "wait_bucket{le=0.5,source=otlp} 1",
-                        "wait_count{source=otlp} 3",
-                        "wait_sum{source=otlp} 2.5");
+                        "wait_bucket{le=+Inf} 3",
+                        "wait_bucket{le=0.5} 1",
+                        "wait_count{} 3",
+                        "wait_sum{} 2.5");
         assertThat(out.toString(UTF_8)).contains("\"rejectedDataPoints\":\"1\"", "a data point has no time");
     }
 
