@@ -75,6 +75,11 @@ final class Names {
         return forms;
     }
 
+    /** Whether two of the stored names have the same valid form. */
+    boolean hasSimilar() {
+        return forms().similar.size() < forms().shown.size();
+    }
+
     /** Makes {@link #shown} return the stored names, as Prometheus 3 does. */
     void showAsStored() {
         asStored = true;

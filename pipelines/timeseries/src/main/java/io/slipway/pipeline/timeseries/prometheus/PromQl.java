@@ -33,8 +33,9 @@ final class PromQl {
     private final Times times;
     private final Names metrics;
     private final Names labels;
+    private final List<Selector> selectors = new ArrayList<>();
 
-    private PromQl(String text, Steps query, Names metrics, Names labels) {
+    private PromQl(String text, Times.Query query, Names metrics, Names labels) {
         tokens = new Tokens(text);
         times = new Times(tokens, query);
         this.metrics = metrics;
@@ -42,16 +43,23 @@ final class PromQl {
     }
 
     /** @throws IllegalArgumentException if the expression is invalid or not supported */
-    static Expression parse(String text, Steps query, Names metrics, Names labels) {
+    static Expression parse(String text, Times.Query query, Names metrics, Names labels) {
         var parser = new PromQl(text, query, metrics, labels);
         Expression expression = parser.binary(OR);
         parser.tokens.end();
         return expression;
     }
 
+    /** The selectors in an expression, to tell which metrics it reads. The names of labels are not looked up. */
+    static List<Selector> selectors(String text, Times.Query query, Names metrics) {
+        var parser = new PromQl(text, query, metrics, Names.ofLabels(List::of));
+        parser.binary(OR);
+        return parser.selectors;
+    }
+
     /** Parses a selector of {@code match[]}. */
     static Selector selector(String text, Names metrics, Names labels) {
-        if (parse(text, new Steps(0, 0, 1, 0), metrics, labels) instanceof Selector selector) {
+        if (parse(text, Times.Query.NONE, metrics, labels) instanceof Selector selector) {
             return selector;
         }
         throw new IllegalArgumentException("'" + text + "' is not a selector such as power{site=\"north\"}");
@@ -227,7 +235,9 @@ final class PromQl {
         if (matchers.stream().allMatch(matcher -> matcher.matches(""))) {
             throw tokens.error("expected the name of a metric, or a label that is not empty");
         }
-        return new Selector(List.copyOf(matchers), 0, Shift.NONE);
+        var selector = new Selector(List.copyOf(matchers), 0, Shift.NONE);
+        selectors.add(selector);
+        return selector;
     }
 
     private Matcher matcher() {

@@ -102,8 +102,19 @@ public final class PrometheusApi implements Endpoint {
         }
     }
 
+    /** For a request with {@code match[]}. */
     private StoreSource source(Request request) {
-        var source = new StoreSource(store, readers, new Allowance(maxPoints, SPARE, request.checkpoint()));
+        return source(request, matches(request), Times.Query.NONE);
+    }
+
+    private static List<String> matches(Request request) {
+        List<String> matches = request.parameters().getOrDefault("match[]", List.of());
+        return matches.isEmpty() ? List.of("{__name__=~\".+\"}") : matches;
+    }
+
+    private StoreSource source(Request request, List<String> expressions, Times.Query times) {
+        var allowance = new Allowance(maxPoints, SPARE, request.checkpoint());
+        var source = new StoreSource(store, readers, allowance, expressions, times);
         String names = request.parameter("names");
         if (names.equals("stored")) {
             source.metrics().showAsStored();
@@ -124,10 +135,12 @@ public final class PrometheusApi implements Endpoint {
     }
 
     private Response query(Request request, boolean instant) {
-        StoreSource source = source(request);
         Steps steps =
                 instant ? new Steps(time(request, "time", clock.millis()), 0, 1, lookback(request)) : steps(request);
-        Expression expression = PromQl.parse(request.parameter("query"), steps, source.metrics(), source.labels());
+        var times = new Times.Query(
+                steps.startMs(), instant ? steps.startMs() : time(request, "end", steps.endMs()), steps.stepMs());
+        StoreSource source = source(request, List.of(request.parameter("query")), times);
+        Expression expression = PromQl.parse(request.parameter("query"), times, source.metrics(), source.labels());
         if (instant && expression instanceof Expression.Range range && range.rangeMs() > 0) {
             return samples(source, range, steps);
         }
@@ -205,11 +218,9 @@ public final class PrometheusApi implements Endpoint {
 
     /** Passes each {@code match[]}, or else a selector of all series, with the times of the request. */
     private static void forEachMatch(Request request, StoreSource source, SelectorReader reader) {
-        List<String> matches = request.parameters().getOrDefault("match[]", List.of());
-        List<Selector> selectors = (matches.isEmpty() ? List.of("{__name__=~\".+\"}") : matches)
-                .stream()
-                        .map(text -> PromQl.selector(text, source.metrics(), source.labels()))
-                        .toList();
+        List<Selector> selectors = matches(request).stream()
+                .map(text -> PromQl.selector(text, source.metrics(), source.labels()))
+                .toList();
         long start = time(request, "start", QueryJson.FIRST_MS);
         long end = time(request, "end", QueryJson.LAST_MS);
         selectors.forEach(selector -> reader.read(selector, start, end));

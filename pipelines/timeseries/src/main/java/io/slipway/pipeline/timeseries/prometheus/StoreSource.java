@@ -13,8 +13,11 @@ import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.TagFilter;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Track;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -31,12 +34,34 @@ final class StoreSource implements Expression.Source {
 
     private record Opened(Cursor points, @Nullable Cursor ends) {}
 
-    StoreSource(Store store, MetricReaders readers, Allowance allowance) {
+    /** @param expressions those of the request */
+    StoreSource(Store store, MetricReaders readers, Allowance allowance, List<String> expressions, Times.Query times) {
         this.store = store;
         this.readers = readers;
         this.allowance = allowance;
         metrics = Names.ofMetrics(() -> source().metricNames());
-        labels = Names.ofLabels(store::tagNames);
+        labels = Names.ofLabels(() -> tagNames(expressions, times));
+    }
+
+    /** If two names are similar, only those of the selected metrics count, so that no other metric renames a label. */
+    private Collection<String> tagNames(List<String> expressions, Times.Query times) {
+        List<String> all = store.tagNames();
+        if (!Names.ofLabels(() -> all).hasSimilar()) {
+            return all;
+        }
+        List<String> selected = expressions.stream()
+                .flatMap(text -> PromQl.selectors(text, times, metrics).stream())
+                .flatMap(selector -> matching(selector).stream())
+                .distinct()
+                .toList();
+        History history = history();
+        Set<String> own = new HashSet<>();
+        readers.forEach(
+                selected,
+                metric -> history.list(metric, Selection.ALL, Listing.NAMES),
+                (metric, names) -> own.addAll(names));
+        own.remove(Listing.SOME_SERIES);
+        return own;
     }
 
     Names metrics() {

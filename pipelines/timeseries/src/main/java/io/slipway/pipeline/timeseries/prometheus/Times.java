@@ -6,10 +6,13 @@ import java.util.function.DoubleBinaryOperator;
 
 /**
  * Parses the durations and times in an expression, such as {@code 2 * step()} and {@code @ end()}.
- *
- * @param query the steps of the whole query
  */
-record Times(Tokens tokens, Steps query) {
+record Times(Tokens tokens, Times.Query query) {
+    /** The times of a request. Its end need not be one of its steps. */
+    record Query(long startMs, long endMs, long stepMs) {
+        static final Query NONE = new Query(0, 0, 0);
+    }
+
     private static final double MAX_SECONDS = 1e12;
 
     /** The milliseconds of a range, or of the interval of a subquery. */

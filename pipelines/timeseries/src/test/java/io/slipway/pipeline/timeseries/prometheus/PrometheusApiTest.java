@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.core.Selection;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
@@ -216,6 +217,35 @@ class PrometheusApiTest {
                 .isEqualTo("[\"__name__\",\"place.city\"]");
         assertThat(answer(400, "labels", "names=raw").path("error").asText())
                 .isEqualTo("names is 'raw', expected stored");
+    }
+
+    @Test
+    void aSimilarTagOfAnotherMetricRenamesNoLabel() throws IOException {
+        add("calls", START, 1, Map.of("service.name", "shop"));
+        add("other", START, 2, Map.of("service_name", "shop"));
+
+        assertThat(query("sum by (service_name) (calls{service_name=\"shop\"})"))
+                .isEqualTo("{service_name=shop} 1");
+        assertThat(query("other{service_name=\"shop\"}")).isEqualTo("{__name__=other,service_name=shop} 2");
+        assertThat(answer(200, "label/service_name/values", "match[]=calls")
+                        .path("data")
+                        .toString())
+                .isEqualTo("[\"shop\"]");
+
+        store.delete("other", 0, START * 1000, Selection.ANY_SERIES);
+        assertThat(answer(200, "labels").path("data").toString())
+                .contains("service_name")
+                .doesNotContain("U__");
+    }
+
+    @Test
+    void theEndOfARequestNeedNotBeAStep() throws IOException {
+        String query = "query=requests{code=\"200\",site=\"north\"} @ end()";
+
+        assertThat(answer(200, "query_range", query, "start=" + START, "end=" + (START + 31), "step=20")
+                        .findPath("values")
+                        .toString())
+                .isEqualTo("[[1700000000,\"70\"],[1700000020,\"70\"]]");
     }
 
     @Test
