@@ -1,12 +1,17 @@
 package io.slipway.pipeline.timeseries.tables;
 
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Writes fields of CSV as in RFC 4180. */
 public final class Csv {
     /** The first columns of an export. */
     public static final List<String> EXPORT_COLUMNS = List.of("metric", "time", "value");
+
+    /** The values that only an export can have. */
+    static final Map<String, Double> NOT_FINITE =
+            Map.of("NaN", Double.NaN, "+Inf", Double.POSITIVE_INFINITY, "-Inf", Double.NEGATIVE_INFINITY);
 
     /** Spreadsheets that divide at semicolons or tabs also start a cell within a field. */
     private static final String CELL = "(^|[;\\t\\r\\n])";
@@ -24,6 +29,11 @@ public final class Csv {
                 NEGATIVE.matcher(text).matches()
                         ? text
                         : UNGUARDED.matcher(text).replaceAll("$1'"));
+    }
+
+    /** Whether a file with these columns is read as an export, which has its points exactly. */
+    static boolean isExport(List<String> columns) {
+        return columns.stream().limit(EXPORT_COLUMNS.size()).toList().equals(EXPORT_COLUMNS);
     }
 
     /** Removes the apostrophes of {@link #exported}. */

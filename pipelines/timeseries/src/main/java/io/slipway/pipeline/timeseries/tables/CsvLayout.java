@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +22,20 @@ import org.jspecify.annotations.Nullable;
  * @param hasHeader whether the first row that counts has the names of the columns
  * @param columns unique names
  * @param firstRow the first row that counts
+ * @param skippedData the positions of the skipped rows that are no titles, because they have a time where the data has
  */
-record CsvLayout(char separator, int skippedRows, boolean hasHeader, List<String> columns, List<String> firstRow) {
+record CsvLayout(
+        char separator,
+        int skippedRows,
+        boolean hasHeader,
+        List<String> columns,
+        List<String> firstRow,
+        List<Integer> skippedData) {
     static final char[] SEPARATORS = {'\t', ';', '|', ','};
     private static final int SAMPLE_ROWS = 50;
-    private static final Pattern DATA =
-            Pattern.compile("[+-]?[0-9.,]*[0-9]|\\d{1,4}[-/.]\\d{1,2}[-/.]\\d{1,4}([T ,].*)?");
+    private static final String DATE = "\\d{1,4}[-/.]\\d{1,2}[-/.]\\d{1,4}([T ,].*)?";
+    private static final Pattern DATA = Pattern.compile("[+-]?[0-9.,]*[0-9]|" + DATE);
+    private static final Pattern TIME = Pattern.compile("\\d{10,19}(\\.\\d+)?|" + DATE);
 
     /**
      * Detects the layout from the start of a file.
@@ -68,7 +77,19 @@ record CsvLayout(char separator, int skippedRows, boolean hasHeader, List<String
         boolean header = hasHeader == null ? !isData(rows, skipped) : hasHeader;
         skipped = header ? header(rows, skipped, width) : skipped;
         List<String> first = rows.get(skipped);
-        return new CsvLayout(found, skipped, header, names(first, header), first);
+        List<String> data = rows.get(Math.min(rows.size() - 1, skipped + (header ? 1 : 0)));
+        List<Integer> skippedData = IntStream.range(0, skipped)
+                .filter(row -> haveTimesInOneColumn(rows.get(row), data))
+                .boxed()
+                .toList();
+        return new CsvLayout(found, skipped, header, names(first, header), first, skippedData);
+    }
+
+    private static boolean haveTimesInOneColumn(List<String> row, List<String> other) {
+        return row.size() > 1
+                && IntStream.range(0, Math.min(row.size(), other.size()))
+                        .anyMatch(i -> TIME.matcher(row.get(i)).matches()
+                                && TIME.matcher(other.get(i)).matches());
     }
 
     /**
@@ -110,11 +131,6 @@ record CsvLayout(char separator, int skippedRows, boolean hasHeader, List<String
     private static boolean isData(List<List<String>> rows, int row) {
         return looksLikeData(rows.get(row))
                 && !(row + 1 < rows.size() && WideTable.isHeader(rows.get(row), rows.get(row + 1)));
-    }
-
-    /** Whether the pipeline has written the file. */
-    boolean isExport() {
-        return columns.size() > 3 && columns.subList(0, 3).equals(Csv.EXPORT_COLUMNS);
     }
 
     /** Whether a row has a number or a date, so that it is probably not a header. */

@@ -4,7 +4,9 @@ import io.slipway.pipeline.timeseries.rows.CsvReader;
 import io.slipway.pipeline.timeseries.rows.LineReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,8 @@ final class CsvTable implements Table {
     private final CsvReader csv;
     private final CsvLayout layout;
     private final List<String> columns;
+    private final boolean export;
+    private final Deque<TableRow> aboveHeader = new ArrayDeque<>();
 
     /** Whether the last row fits, but the file ends within its line. */
     private boolean mayBeCutOff;
@@ -20,10 +24,15 @@ final class CsvTable implements Table {
     /** @param in UTF-8, or Windows-1252 in some lines */
     CsvTable(InputStream in, CsvLayout layout) throws IOException {
         this.layout = layout;
+        export = Csv.isExport(layout.columns());
         columns = texts(layout.columns());
         csv = new CsvReader(new LineReader(in), layout.separator(), true);
         for (int i = 0; i < layout.skippedRows() + (layout.hasHeader() ? 1 : 0); i++) {
-            csv.next();
+            CsvReader.CsvRecord row = csv.next();
+            if (row != null && layout.skippedData().contains(i)) {
+                String problem = "the row stands above the table, which has " + columns.size() + " columns";
+                aboveHeader.add(new TableRow(row.number(), row.fields(), problem));
+            }
         }
     }
 
@@ -33,11 +42,14 @@ final class CsvTable implements Table {
     }
 
     private List<String> texts(List<String> fields) {
-        return layout.isExport() ? fields.stream().map(Csv::imported).toList() : fields;
+        return export ? fields.stream().map(Csv::imported).toList() : fields;
     }
 
     @Override
     public @Nullable TableRow next() throws IOException {
+        if (!aboveHeader.isEmpty()) {
+            return aboveHeader.remove();
+        }
         CsvReader.CsvRecord row = csv.next();
         while (row != null && row.problem() == null && isBlank(row.fields(), 0)) {
             row = csv.next(); // spreadsheets write empty rows as separators only

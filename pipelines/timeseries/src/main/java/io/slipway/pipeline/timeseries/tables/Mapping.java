@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param addedTags tags of all points
  * @param metric the name of the metric; with several values the first part of their names
  * @param metricColumn the column with the name of the metric, or null
+ * @param export whether rows may have no tags, and values that are not finite
  */
 record Mapping(
         List<String> time,
@@ -32,7 +33,8 @@ record Mapping(
         Tags spareTags,
         String metric,
         @Nullable String metricColumn,
-        Options given) {
+        Options given,
+        boolean export) {
     /** In place of a column of values: each row is an event with the value 1. */
     static final String EVENTS = "1";
 

@@ -76,7 +76,8 @@ public final class MessageMapper {
                 metricColumn == null
                         ? null
                         : options.names(Options.METRIC_COLUMN).get(0),
-                options);
+                options,
+                false);
     }
 
     /**

@@ -60,9 +60,11 @@ final class Proposal {
         if (!findings.questions().isEmpty() || format == null) {
             return null;
         }
-        Tags file = Tags.of(Map.of("file", fileName));
+        boolean export = Csv.isExport(names);
+        Tags file = export ? Tags.NONE : Tags.of(Map.of("file", fileName));
         Tags added = tags.isEmpty() && options.addedTags.values().isEmpty() ? file : options.addedTags;
-        return new Mapping(time, format, values, numbers, units, tags, added, file, metric, metricColumn, options);
+        return new Mapping(
+                time, format, values, numbers, units, tags, added, file, metric, metricColumn, options, export);
     }
 
     private String metricOfFile() {

@@ -75,10 +75,12 @@ final class RowMapper {
         long atMs = Long.MIN_VALUE;
         for (int i = 0; i < values.length; i++) {
             String text = values[i] == EVENT ? Mapping.EVENTS : value(row, values[i]);
-            if (Numbers.isMissing(text) || mapping.given().cells.isMissing(text)) {
+            Double notFinite = mapping.export() ? Csv.NOT_FINITE.get(text) : null;
+            if ((notFinite == null && Numbers.isMissing(text))
+                    || mapping.given().cells.isMissing(text)) {
                 continue;
             }
-            Value number = number(text);
+            Value number = notFinite == null ? number(text) : Value.ofAny(notFinite);
             if (number == null) {
                 throw new IllegalArgumentException(
                         mapping.values().get(i) + " is '" + excerpt(text) + "', expected a number"
@@ -148,7 +150,7 @@ final class RowMapper {
                 found.put(tag.name(), text);
             }
         }
-        if (found.isEmpty() && mapping.spareTags().values().isEmpty()) {
+        if (found.isEmpty() && !mapping.export() && mapping.spareTags().values().isEmpty()) {
             throw new IllegalArgumentException("the row has no tag in " + Options.list(mapping.tagColumns())
                     + "; add one to all rows with add-tags, such as site=north");
         }

@@ -2,6 +2,7 @@ package io.slipway.pipeline.timeseries.tables;
 
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Series;
+import io.slipway.pipeline.timeseries.core.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -165,7 +166,8 @@ public final class Summary {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("metric", point.metric());
         fields.put("time", Instant.ofEpochMilli(point.atMs()).toString());
-        fields.put("value", point.value().asDecimal());
+        Value value = point.value();
+        fields.put("value", Double.isFinite(value.asDouble()) ? value.asDecimal() : value.text());
         fields.put("tags", point.tags().values());
         return fields;
     }

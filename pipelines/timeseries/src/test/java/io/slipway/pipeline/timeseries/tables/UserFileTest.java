@@ -154,6 +154,28 @@ class UserFileTest {
     }
 
     @Test
+    void rowsOfDataAboveTheHeaderAreNoTitles() throws IOException {
+        String table = "time,kw,volt\n" + "2026-01-01T11:00:00Z,2,230\n".repeat(4);
+
+        assertThat(question("time,kw\n2026-01-01T10:00:00Z,1\n" + table, "").text())
+                .startsWith("1 row does not fit (line 2: the row stands above the table");
+        assertThatNullPointerException()
+                .as("no question")
+                .isThrownBy(() -> question("Exported,2026-01-02\n" + table, ""));
+    }
+
+    @Test
+    void anExportGetsNoTagAndKeepsValuesThatAreNotFinite() throws IOException {
+        String rows = "m,2026-01-01T00:00:00Z,NaN\nm,2026-01-02T00:00:00Z,-Inf\n";
+
+        assertThat(points("metric,time,value\n" + rows, ""))
+                .containsExactly("m{} 2026-01-01T00:00:00Z NaN", "m{} 2026-01-02T00:00:00Z -Infinity");
+        assertThat(summary.fields().get("first")).asString().contains("value=NaN", "value=-Inf");
+        assertThat(points("metric,time,value,s\nm,2026-01-01T00:00:00Z,1,\nm,2026-01-01T00:00:00Z,+Inf,a\n", ""))
+                .containsExactly("m{} 2026-01-01T00:00:00Z 1", "m{s=a} 2026-01-01T00:00:00Z Infinity");
+    }
+
+    @Test
     void offersToKeepRowsOfOneMillisecondApart() throws IOException {
         String content = "time,site,kw\n2026-01-01T10:00:00.000100Z,a,1\n2026-01-01T10:00:00.000200Z,a,2\n";
 
