@@ -183,6 +183,12 @@ final class LineProtocol {
 
     /** Those of the numbers come first. */
     private List<Point> points(Map<String, Value> fields, Map<String, String> texts, long atMs) {
+        if (nanos != 0) {
+            requireFree(Details.NANOS);
+        }
+        if (!texts.isEmpty()) {
+            requireFree(Details.TEXT);
+        }
         Tags all = Details.withNanos(tags, nanos);
         List<Point> parsed = new ArrayList<>(fields.size() + texts.size());
         fields.forEach((field, value) -> parsed.add(new Point(metric(field), all, atMs, value)));
@@ -191,6 +197,12 @@ final class LineProtocol {
             parsed.add(new Point(metric(field) + ".text", own, atMs, Value.of(1)));
         });
         return parsed;
+    }
+
+    private void requireFree(String tag) {
+        if (tags.get(tag) != null) {
+            throw new IllegalArgumentException("tag " + tag + " would be overwritten; give it another name");
+        }
     }
 
     private String metric(String field) {
@@ -219,9 +231,6 @@ final class LineProtocol {
             if (found.size() > MAX_TAGS) {
                 throw new IllegalArgumentException("there are over " + MAX_TAGS + " tags, expected fewer");
             }
-        }
-        if (found.size() == 0) {
-            found.put("measurement", measurement); // each point needs a tag
         }
         if (!database.isEmpty() && !found.put(DATABASE, database)) {
             throw new IllegalArgumentException("tag " + DATABASE + " is kept for the database; give it another name");
@@ -292,6 +301,9 @@ final class LineProtocol {
         while (true) {
             String name = name(true, "name of a field", "");
             expect('=', "after field ", name);
+            if (fields.containsKey(name) || texts.containsKey(name)) {
+                throw new IllegalArgumentException("field " + name + " occurs twice, expected each field once");
+            }
             if (!isAtEnd() && text.charAt(at) == '"') {
                 texts.put(name, quoted(name));
             } else {

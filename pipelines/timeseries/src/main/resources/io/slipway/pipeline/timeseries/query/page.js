@@ -113,6 +113,8 @@ async function silenceOf(pictures, signal) {
     const name = pictures.length > 1 ? ` of ${made.metric}` : "";
     if (!made.parts.length) return `no data${name} in this time`;
     const { first, last } = made.heat ?? await locate(made, false, signal, () => {});
+    // A point in the future would hide that the data has stopped.
+    if (last - Date.now() > 5 * MINUTE) return `data${name} in the future, up to ${timeText(zone, MINUTE)(last)}`;
     if (Date.now() - last <= MINUTE) continue;
     const slots = new Set([...made.tables[0].values()].flatMap(values => [...values.keys()])).size;
     const pace = await paceOf(made.metric, last, signal) ?? (last - first) / Math.max(1, slots - 1);

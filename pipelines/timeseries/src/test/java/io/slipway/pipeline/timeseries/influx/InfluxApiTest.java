@@ -147,6 +147,8 @@ class InfluxApiTest {
 
     @Test
     void refusesATagThatSwallowsTheNext() throws IOException {
+        assertThat(write("m,a=b x=1,x=2")).contains("400 ", "field x occurs twice");
+        assertThat(write("m,_text=b x=\"c\"")).contains("400 ", "tag _text would be overwritten");
         assertThat(write("disk,path=C:\\,host=c free=1")).contains("400 ", "the value of tag path is 'C:,host=c'");
         assertThat(points()).isEmpty();
     }
@@ -168,7 +170,7 @@ class InfluxApiTest {
 
         assertThat(points())
                 .containsExactly(
-                        "alone{measurement=alone} " + NOW.toEpochMilli() + " 1.8446744073709552E19",
+                        "alone{} " + NOW.toEpochMilli() + " 1.8446744073709552E19",
                         "cpu.cores{dc=x\\,y\\=z,host=a b} 100000 4",
                         "cpu.text.text{dc=x\\,y\\=z,host=a b}_text=a\\, \"b\" \nc\\=1 100000 1",
                         "cpu.up{dc=x\\,y\\=z,host=a b} 100000 1",
