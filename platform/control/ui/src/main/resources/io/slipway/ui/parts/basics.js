@@ -119,7 +119,7 @@ export function Tabs({ of, current, label = 'Sections' }) {
   return html`
     <nav class="tabs" aria-label=${label} ref=${row}>
       ${of.map(tab => html`
-        <a href=${tab.to} aria-current=${tab.id === current ? 'page' : undefined} data-key=${tab.key}>
+        <a key=${tab.id} href=${tab.to} aria-current=${tab.id === current ? 'page' : undefined} data-key=${tab.key}>
           ${tab.name}${tab.badge > 0 && html` <span class="badge">${tab.badge}</span>`}
         </a>`)}
     </nav>`;
