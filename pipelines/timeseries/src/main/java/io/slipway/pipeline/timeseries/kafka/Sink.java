@@ -30,12 +30,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CommitFailedException;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -44,7 +42,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.WakeupException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,9 +59,6 @@ public final class Sink {
     private static final long FIRST_RETRY_MS = 100;
     private static final int MAX_DOUBLINGS = 6;
     private static final long COMMIT_INTERVAL_MS = 500;
-
-    /** So few that they are still in the processor's cache when they are parsed. */
-    private static final int POLL_MESSAGES = 500;
 
     /** After this number of messages, completed writes are handled and new ones started, to keep the store busy. */
     private static final int MESSAGES_PER_ROUND = 256;
@@ -157,7 +151,7 @@ public final class Sink {
         stored = new StoredOffsets(
                 store.watchTables(), plan.group(), plan.topics().topic(), clock);
         rate = new Rate(clock.millis());
-        consumer = new KafkaConsumer<>(config(plan), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        consumer = SinkConsumer.create(plan.topics(), plan.group());
         letters = KafkaMessages.producer(plan.topics());
     }
 
@@ -216,7 +210,7 @@ public final class Sink {
         try {
             records = consumer.poll(timeout);
         } catch (OffsetOutOfRangeException e) {
-            moveIntoRange(e);
+            SinkConsumer.moveIntoRange(consumer, e, this::reportDeleted);
             return;
         }
         if (records.nextOffsets().isEmpty()) {
@@ -242,36 +236,20 @@ public final class Sink {
             }
         }
         messagesRead.add(records.count());
-        if (records.count() < POLL_MESSAGES
+        if (records.count() < SinkConsumer.POLL_MESSAGES
                 && records.nextOffsets().keySet().stream()
                         .allMatch(partition -> consumer.currentLag(partition).orElse(0) == 0)) {
             caughtUpAtMs = now;
         }
     }
 
-    /** Offsets that Kafka has deleted unread become one dead letter, so they are a problem until it is dismissed. */
-    private void moveIntoRange(OffsetOutOfRangeException problem) {
-        if (problem instanceof LogTruncationException truncated
-                && !truncated.divergentOffsets().isEmpty()) {
-            truncated.divergentOffsets().forEach(consumer::seek);
-            return;
-        }
-        try {
-            consumer.beginningOffsets(problem.partitions()).forEach((partition, first) -> {
-                long unread = problem.offsetOutOfRangePartitions().getOrDefault(partition, first);
-                if (unread < first) {
-                    sendDeadLetter(
-                            new Received(partition.topic(), partition.partition(), unread, clock.millis(), null),
-                            trackers.computeIfAbsent(partition, p -> new OffsetTracker())
-                                    .add(1, first),
-                            "Kafka has deleted the offsets " + unread + " to " + (first - 1) + " before they were"
-                                    + " stored; send that data again, and raise the topic's retention");
-                }
-                consumer.seek(partition, first);
-            });
-        } catch (RetriableException e) {
-            LOG.warn("cannot find out where {} begin, retrying: {}", problem.partitions(), e.getMessage());
-        }
+    /** They become one dead letter, so they are a problem until it is dismissed. */
+    private void reportDeleted(TopicPartition partition, long from, long until) {
+        sendDeadLetter(
+                new Received(partition.topic(), partition.partition(), from, clock.millis(), null),
+                trackers.computeIfAbsent(partition, p -> new OffsetTracker()).add(1, until),
+                "Kafka has deleted the offsets " + from + " to " + (until - 1) + " before they were"
+                        + " stored; send that data again, and raise the topic's retention");
     }
 
     private void take(ConsumerRecord<byte[], byte[]> message, OffsetTracker.Chunk chunk, long now) {
@@ -559,19 +537,6 @@ public final class Sink {
         }
         letters.close(Duration.ofSeconds(5));
         consumer.close(CloseOptions.timeout(Duration.ofSeconds(5)));
-    }
-
-    private static Map<String, Object> config(Plan plan) {
-        Map<String, Object> config = plan.topics().clientSettings();
-        config.put(ConsumerConfig.GROUP_ID_CONFIG, plan.group());
-        config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
-        config.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, POLL_MESSAGES);
-        // A fetch ends with the first message. An idle one holds up other requests to its broker for so long.
-        config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 2000);
-        config.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, 30_000);
-        return config;
     }
 
     private final class Rebalance implements ConsumerRebalanceListener {
