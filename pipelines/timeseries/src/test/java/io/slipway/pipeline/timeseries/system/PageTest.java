@@ -244,6 +244,8 @@ class PageTest {
 
         assertThat(page("#metric=stopped")).contains("status: no data since");
         assertThat(page("#metric=slow")).contains("status: live");
+        store.add("stopped", now + 120 * MINUTE, Map.of("site", "a"));
+        assertThat(page("#metric=stopped")).contains("status: data in the future");
         storeIsDown = true;
         assertThat(page("")).contains("its Cassandra is down, so the charts are not up to date: no node responds");
     }

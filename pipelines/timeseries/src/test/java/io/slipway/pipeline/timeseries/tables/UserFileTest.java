@@ -1,214 +1,26 @@
 package io.slipway.pipeline.timeseries.tables;
 
-import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.pipeline.timeseries.core.Layouts;
-import io.slipway.pipeline.timeseries.core.Point;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class UserFileTest {
-    private static final Instant NOW = Instant.parse("2026-06-01T00:00:00Z");
-    private static final String POWER = """
-        time,site,kw
-        2024-03-05 14:30:00,Nord,12.5
-        2024-03-25 15:00:00,Süd,-3
-        """;
-
-    @TempDir
-    private Path folder;
-
-    private final Summary summary = new Summary();
-
-    private UserFile file(byte[] content) throws IOException {
-        Path path = folder.resolve("power.csv");
-        Files.write(path, content);
-        return new UserFile(path, "power.csv", new AtomicLong());
-    }
-
-    private static Options options(String text) {
-        var options = new TreeMap<String, String>();
-        for (String option : text.isEmpty() ? new String[0] : text.split("; ")) {
-            options.put(option.substring(0, option.indexOf('=')), option.substring(option.indexOf('=') + 1));
-        }
-        return new Options(options);
-    }
-
-    private List<String> points(byte[] content, String options) throws IOException {
-        UserFile file = file(content);
-        Understanding understanding = file.understand(options(options), NOW, Layouts.DEFAULTS);
-        assertThat(understanding.questions()).isEmpty();
-        var points = new ArrayList<Point>();
-        file.read(understanding, summary, points::addAll);
-        return points.stream()
-                .map(point -> point.metric() + "{" + point.tags() + "} " + Instant.ofEpochMilli(point.atMs()) + " "
-                        + point.value())
-                .toList();
-    }
-
-    private List<String> points(String content, String options) throws IOException {
-        return points(content.getBytes(StandardCharsets.UTF_8), options);
-    }
-
-    private Question question(String content, String options) throws IOException {
-        UserFile file = file(content.getBytes(StandardCharsets.UTF_8));
-        Understanding understanding = file.understand(options(options), NOW, Layouts.DEFAULTS);
-        if (!understanding.questions().isEmpty()) {
-            return understanding.questions().get(0);
-        }
-        var counts = new Summary();
-        file.read(understanding, counts, points -> {});
-        return Objects.requireNonNull(understanding.question(counts));
-    }
-
-    private List<String> remarks(String content) throws IOException {
-        UserFile file = file(content.getBytes(StandardCharsets.UTF_8));
-        return file.read(file.understand(options(""), NOW, Layouts.DEFAULTS), summary, points -> {});
-    }
-
-    private String rejection() {
-        return summary.firstRejection();
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "EST, '', 17:00",
-        "MST, '', 19:00",
-        "CET, '', 11:00",
-        "cest, '', 10:00",
-        "MSK, '', 09:00",
-        "UTC, '', 12:00",
-        "GMT, '', 12:00",
-        "GMT+02:00, '', 10:00",
-        "Europe/Berlin, '', 10:00",
-        "EST, zone=Europe/Berlin, 17:00",
-        "IST, zone=Asia/Kolkata, 06:30",
-        "IST, zone=Europe/Dublin, 11:00",
-        "BST, zone=Europe/London, 11:00",
-        "CST, zone=America/Chicago, 18:00",
-        "CDT, zone=America/Havana, 16:00",
-        "CST, zone=+08:00, 04:00",
-        "SST, zone=-11:00, 23:00"
-    })
-    void readsAbbreviationsOfZonesAsFixedOffsets(String zone, String options, String utc) throws IOException {
-        assertThat(points("time,site,kw\n2025-07-01 12:00:00 " + zone + ",a,1\n", options))
-                .containsExactly("power{site=a} 2025-07-01T" + utc + ":00Z 1");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"IST", "BST", "CST", "SST"})
-    void asksWhatAnUnclearAbbreviationMeans(String zone) throws IOException {
-        String content = "time,site,kw\n2025-07-01 12:00:00 " + zone + ",a,1\n";
-
-        assertThat(question(content, "").option()).isEqualTo("zone");
-        assertThat(points(content, "zone=Asia/Tokyo")).isEmpty();
-        assertThat(rejection()).contains("the time zone " + zone, "set zone");
-    }
-
-    @Test
-    void asksBeforeRowsAreMergedAndCountsWhatStays() throws IOException {
-        String row = "2026-01-01T10:00:00Z,a,";
-        String content = "time,site,kw\n" + row + "1\n" + row + "2\n";
-
-        assertThat(question(content, "tags=site").option()).isEqualTo("duplicates");
-        assertThat(question("time,site,kw\n" + (row + "1\n").repeat(2), "value=1; tags=site")
-                        .option())
-                .as("equal events are two")
-                .isEqualTo("duplicates");
-        points(content, "duplicates=last");
-        assertThat(summary.fields()).containsEntry("points", 1L);
-    }
-
-    @Test
-    void asksBeforeRowsAreDroppedUnlessTheyAreEmpty() throws IOException {
-        String content = "time,kw\n2026-01-01T10:00:00Z,1\n2026-01-01T11:00:00Z,\n2026-01-01T12:00:00Z,3\n";
-
-        Question question = question(content + "broken,3\n", "");
-
-        assertThat(question.option()).isEqualTo("invalid-rows");
-        assertThat(question.text()).startsWith("1 row does not fit (line 5: time is 'broken'");
-        assertThatNullPointerException().as("no question").isThrownBy(() -> question(content, ""));
-    }
-
-    @Test
-    void rowsOfDataAboveTheHeaderAreNoTitles() throws IOException {
-        String table = "time,kw,volt\n" + "2026-01-01T11:00:00Z,2,230\n".repeat(4);
-
-        assertThat(question("time,kw\n2026-01-01T10:00:00Z,1\n" + table, "").text())
-                .startsWith("1 row does not fit (line 2: the row stands above the table");
-        assertThatNullPointerException()
-                .as("no question")
-                .isThrownBy(() -> question("Exported,2026-01-02\n" + table, ""));
-    }
-
-    @Test
-    void anExportGetsNoTagAndKeepsValuesThatAreNotFinite() throws IOException {
-        String rows = "m,2026-01-01T00:00:00Z,NaN\nm,2026-01-02T00:00:00Z,-Inf\n";
-
-        assertThat(points("metric,time,value\n" + rows, ""))
-                .containsExactly("m{} 2026-01-01T00:00:00Z NaN", "m{} 2026-01-02T00:00:00Z -Infinity");
-        assertThat(summary.fields().get("first")).asString().contains("value=NaN", "value=-Inf");
-        assertThat(points("metric,time,value,s\nm,2026-01-01T00:00:00Z,1,\nm,2026-01-01T00:00:00Z,+Inf,a\n", ""))
-                .containsExactly("m{} 2026-01-01T00:00:00Z 1", "m{s=a} 2026-01-01T00:00:00Z Infinity");
-    }
-
-    @Test
-    void offersToKeepRowsOfOneMillisecondApart() throws IOException {
-        String content = "time,site,kw\n2026-01-01T10:00:00.000100Z,a,1\n2026-01-01T10:00:00.000200Z,a,2\n";
-
-        assertThat(question(content, "").option()).isEqualTo("precision");
-        assertThat(question(content, "precision=ms").option()).isEqualTo("duplicates");
-        points(content, "precision=ns");
-        assertThat(summary.points()).isEqualTo(2);
-    }
-
-    @Test
-    void asksBeforeAColumnIsLeftOut() throws IOException {
-        Question question = question("time,site,kw,checked\n2026-01-01T10:00Z,a,1,2026-02-03\n", "");
-
-        assertThat(question.text()).startsWith("checked would be left out");
-        assertThat(question.choices()).containsExactly("site", "site,checked");
-    }
-
-    @Test
-    void asksInsteadOfGuessingTheEncoding() throws IOException {
-        UserFile file = file(POWER.getBytes(Charset.forName("windows-1251")));
-        Files.write(
-                file.path(), "2024-03-26 15:00:00,\u042e\u0433,1\n".getBytes(Charset.forName("windows-1251")), APPEND);
-        Understanding understanding = file.understand(options("zone=UTC"), NOW, Layouts.DEFAULTS);
-        file.read(understanding, summary, points -> {});
-
-        assertThat(understanding.question(summary).option()).isEqualTo("encoding");
-    }
-
-    @Test
-    void asksInsteadOfGuessingTheCentury() throws IOException {
-        assertThat(question("time,kw\n24.03.15,1\n", "zone=UTC").option()).isEqualTo("first-year");
-    }
-
+class UserFileTest extends UserFileFixture {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
     void readsEncodings(String charset) throws IOException {
