@@ -3,6 +3,7 @@ package io.slipway.installerchecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Problems of hosts; each is reported with host, cause and remedy. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
+@LongTest(guards = "installer")
 class InstallFaultsTest {
     private static final int AGENT_PORT = 5051;
 

@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Await;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A volume that was saved as a dump is loaded by a declared command, or its users wait. */
 @SystemTest
+@LongTest(guards = {"backups", "volumes"})
 @Needs(Need.RESTIC)
 class DumpRestoreSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Edge with keepalived on three agents, each on its own {@link Host}. The test is a client that knows one address. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.HAPROXY, Need.KEEPALIVED, Need.CURL})
 @SystemTest(part = Part.SERVICES, failover = true)
+@LongTest(guards = "edge")
 class FloatingAddressSystemTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String HOST = "shop.example";

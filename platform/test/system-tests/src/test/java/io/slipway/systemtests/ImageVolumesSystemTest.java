@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a container writes to a {@code VOLUME} of its image is kept, with a real engine. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
 @SystemTest
+@LongTest(guards = {"agent", "volumes"})
 class ImageVolumesSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 
@@ -106,7 +107,6 @@ class ImageVolumesSystemTest {
     }
 
     @Test
-    @LongTest(guards = "agent")
     void itIsBackedUpRestoredAndNamed() throws IOException {
         start(Slipway.LAUNCHER);
         deploy("/db", "backup: {before: 'echo x >>/db/starts'}");
@@ -140,7 +140,6 @@ class ImageVolumesSystemTest {
 
     @Test
     @Needs(Need.HISTORY)
-    @LongTest(guards = "agent")
     void theUpgradeKeepsWhatContainersOfTheLastReleaseHaveWritten() throws IOException {
         start(PreviousRelease.LAST.unpacked().resolve("bin/slipway"));
         for (String id : List.of("/db", "/named")) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs on a running cluster, whose process is killed shortly before a run is due. */
 @SystemTest
+@LongTest(guards = "jobs")
 class JobsSystemTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxx");

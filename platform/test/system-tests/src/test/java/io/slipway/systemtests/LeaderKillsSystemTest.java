@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The leader of three masters is killed repeatedly while {@link ApiClients clients} write through all masters. */
 @SystemTest(part = Part.SERVICES, failover = true)
+@LongTest(guards = {"replication", "master"})
 class LeaderKillsSystemTest {
     private static final int KILLS = Integer.getInteger("slipway.kills", 4);
     private static final int CLIENTS = 6;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.runtime.version.Build;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Metrics, health, events and the diagnostics archive of a running cluster. */
 @SystemTest
+@LongTest(guards = {"problems", "overview", "history"})
 class ObserveSystemTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String SECRET = "planted-9f2c-password";

@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Checkout;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.SystemTest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs all commands of the guide for authors of packages, in their order and unchanged. */
 @SystemTest
+@LongTest(guards = "packages")
 class PackageGuideSystemTest {
     private static final Path GUIDE = Checkout.path("docs/develop/packages.md");
 

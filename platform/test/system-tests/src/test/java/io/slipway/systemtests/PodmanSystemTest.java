@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An agent whose engine is Podman's compatible socket, on a host of its own. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.PODMAN})
 @SystemTest
+@LongTest(guards = "agent")
 class PodmanSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String IMAGE = "127.0.0.1:5000/web:1";
@@ -112,7 +113,6 @@ class PodmanSystemTest {
     }
 
     @Test
-    @LongTest(guards = "agent")
     @Needs(Need.CURL)
     void containersFindEachOtherOnUp() throws IOException {
         try (Host laptop = new Host("laptop", folder)) {

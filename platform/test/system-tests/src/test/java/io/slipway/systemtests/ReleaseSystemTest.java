@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Changes of four instances under constant load through edge, a virtual IP and the front door, all on loopback. */
 @Needs(Need.HAPROXY)
 @SystemTest(defaultPorts = true)
+@LongTest(guards = {"scheduler", "edge", "probes", "routing"})
 class ReleaseSystemTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final String LOOPBACK = "127.0.0.1";
@@ -154,7 +155,6 @@ class ReleaseSystemTest {
 
     /** Writes target/releases.md, the source of the figures in docs/reference/delivery.md. */
     @Test
-    @LongTest(guards = {"scheduler", "routing", "edge", "probes"})
     void eachStrategyWithEachFault() throws IOException {
         List<String> rows = new ArrayList<>(List.of(
                 "| strategy | new version | requests | lost | errors of the app | detected after | result |",
@@ -209,7 +209,6 @@ class ReleaseSystemTest {
     }
 
     @Test
-    @LongTest(guards = {"scheduler", "routing", "edge", "probes"})
     void scalingAndDrainingANodeLoseNothingAndAKilledTaskOnlyItsOpenRequests() {
         ConstantLoad load = new ConstantLoad(URLS);
         try (load) {
@@ -299,7 +298,6 @@ class ReleaseSystemTest {
     }
 
     @Test
-    @LongTest(guards = {"scheduler", "routing", "edge", "probes"})
     void aPodIsReleasedInStepsRolledBackAndAutoscaled() throws IOException {
         Map<String, String> urls = startPod();
         assertThat(cli("deploy", "-f", pod("second"), "--dry-run"))

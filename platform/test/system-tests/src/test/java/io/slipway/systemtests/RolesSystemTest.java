@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Await;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Ports;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One master and two agents, three processes on separate loopback addresses. */
 @SystemTest
+@LongTest(guards = {"node", "agent", "membership"})
 class RolesSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String TOKEN = "0123456789abcdef0123456789abcdef";

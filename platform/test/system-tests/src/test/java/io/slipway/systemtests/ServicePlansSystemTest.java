@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A plan of a service goes on after its cluster was killed, and repeats no step. */
 @SystemTest
+@LongTest(guards = {"services", "kafka"})
 class ServicePlansSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int NODES = 5;
@@ -129,7 +130,6 @@ class ServicePlansSystemTest {
     }
 
     @Test
-    @LongTest(guards = {"kafka", "services"})
     void controllersOfKafkaJoinAndAreReplaced() throws Exception {
         run("package", "install", "kafka", "--wait", "--set", "node.heap=128", "--set", "node.mem=384");
         assertThat(voters()).isEqualTo("dynamic [0]");

@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.LongTest;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The daily commands of apps, on a real pod and a real job. */
 @SystemTest
+@LongTest(guards = "cli")
 class SharedCommandsSystemTest {
     private static final String POD = """
             id: /cart

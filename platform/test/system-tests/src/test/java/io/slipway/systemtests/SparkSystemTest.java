@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real Spark programs on a cluster whose Spark service has a token. */
 @SystemTest(part = Part.SERVICES)
+@LongTest(guards = "spark")
 class SparkSystemTest {
     private static final Duration LONG = Duration.ofMinutes(4);
     private static final String TOKEN = "a-token-for-spark";
@@ -136,7 +137,6 @@ class SparkSystemTest {
     }
 
     @Test
-    @LongTest(guards = "spark")
     void aSupervisedDriverStartsAgainAfterItWasKilled() throws IOException {
         Path signal = folder.resolve("again");
         String id = submit(signal, "--supervise");
@@ -156,7 +156,6 @@ class SparkSystemTest {
 
     /** The driver's UI while it runs, and the history server's afterwards. */
     @Test
-    @LongTest(guards = "spark")
     void theFrontDoorShowsSparksOwnPages() throws IOException {
         Path events = Files.createDirectories(folder.resolve("events"));
         done(slipway.cli("package", "update", "spark", "--set", "history.folder=" + events.toUri(), "--wait"));
@@ -182,7 +181,6 @@ class SparkSystemTest {
 
     /** PySpark and Spark talk through a gateway. The archive has a client of it in place of PySpark. */
     @Test
-    @LongTest(guards = "spark")
     void aPythonProgramUsesSpark() throws IOException {
         Path script = Files.writeString(folder.resolve("count.py"), """
             import gateway
@@ -228,7 +226,6 @@ class SparkSystemTest {
     }
 
     @Test
-    @LongTest(guards = "spark")
     void anApplicationEndsWithTheReasonIfItsExecutorsDoNotStart() throws IOException {
         String id =
                 submit(folder.resolve("never"), "--conf", "spark.executor.extraJavaOptions=-agentlib:no-such-agent");

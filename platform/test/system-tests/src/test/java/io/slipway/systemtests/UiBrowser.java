@@ -193,7 +193,11 @@ final class UiBrowser implements AutoCloseable {
         }
     }
 
+    /** No test looks at pictures, so only runs with {@code -Dslipway.ui.pictures=true} spend time on them. */
     void picture(String name) {
+        if (!Boolean.getBoolean("slipway.ui.pictures")) {
+            return;
+        }
         // To hide the caret, Playwright would add a style, which the page's policy forbids.
         page.screenshot(new Page.ScreenshotOptions()
                 .setPath(PICTURES.resolve(name + ".png"))

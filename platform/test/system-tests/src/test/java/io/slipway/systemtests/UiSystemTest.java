@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The web UI in Chromium, on a cluster with logins. Screenshots of all pages are saved in {@code target/ui}. */
+/** The web UI in Chromium, on a cluster with logins. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Needs(Need.CHROMIUM)

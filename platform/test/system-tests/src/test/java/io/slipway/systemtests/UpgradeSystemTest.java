@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Needs(Need.HISTORY)
 @SystemTest(failover = true)
+@LongTest(guards = {"replication", "node"})
 class UpgradeSystemTest {
     private static final PreviousRelease RELEASE = PreviousRelease.LAST;
     private static final Duration SOON = Duration.ofMinutes(4);
@@ -61,7 +62,6 @@ class UpgradeSystemTest {
 
     /** Release 0.4.0 wrote the backup at format level 3, on a cluster that 0.3.0 had founded. */
     @Test
-    @LongTest(guards = "replication")
     void aClusterThatWasNeverFinalizedIsRaisedAndCanStillGoBack() {
         try (MasterFleet started = previousFleet()) {
             restoresOnThreeMasters(Path.of("src/test/resources/unfinalized-0.4.0.backup"));

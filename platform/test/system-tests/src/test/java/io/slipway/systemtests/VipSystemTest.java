@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three masters with the proxy and two agents with nftables, each on a host of its own. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DNS_CLIENTS})
 @SystemTest(failover = true)
+@LongTest(guards = {"vips", "dns"})
 class VipSystemTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String NAME = "web.marathon.l4lb.thisdcos.directory";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real Cassandra nodes, and KairosDB on one, from the packages' templates. */
 @SystemTest(part = Part.SERVICES)
+@LongTest(guards = {"cassandra", "kairosdb"})
 class CassandraSystemTest {
     @TempDir
     Path folder;
@@ -197,7 +198,6 @@ class CassandraSystemTest {
     }
 
     @Test
-    @LongTest(guards = "cassandra")
     void threeNodesOnTwoHostsSurviveReplacementAndScaleIn() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
             List<PackagedNode> nodes =
