@@ -25,6 +25,9 @@ public record ServiceLabels(
     /** The label that names the service. */
     public static final String NAME = "DCOS_SERVICE_NAME";
 
+    /** The label with an ending that its name may also have, if that name is free. An extension of Slipway. */
+    public static final String SUFFIX = "SLIPWAY_SERVICE_SUFFIX";
+
     /** The label for {@code http} or {@code https}. */
     public static final String SCHEME = "DCOS_SERVICE_SCHEME";
 

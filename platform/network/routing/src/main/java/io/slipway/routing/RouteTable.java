@@ -104,7 +104,7 @@ final class RouteTable implements EndpointFeed.Listener {
                 }
             }
             wanted.forEach((name, claim) -> {
-                claims.computeIfAbsent(name, unused -> new TreeMap<>()).put(id, claim);
+                claims.computeIfAbsent(name, _ -> new TreeMap<>()).put(id, claim);
                 choose(name);
             });
         });
@@ -177,6 +177,21 @@ final class RouteTable implements EndpointFeed.Listener {
             Service service = services.get(String.join("/", segments.subList(0, length)));
             if (service != null) {
                 return Optional.of(service);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The path with the plain name of a service, if it has that name with its {@link ServiceLabels#SUFFIX}. */
+    Optional<String> withoutSuffix(String path, List<String> segments) {
+        for (int length = 1; length <= Math.min(SEGMENTS_MAX, segments.size()); length++) {
+            String name = String.join("/", segments.subList(0, length));
+            int dash = name.lastIndexOf('-');
+            Service service = dash < 0 ? null : services.get(name.substring(0, dash));
+            if (service != null
+                    && name.substring(dash).equals(service.app.app().labels().get(ServiceLabels.SUFFIX))
+                    && path.startsWith("/service/" + name)) {
+                return Optional.of("/service/" + service.name + path.substring(("/service/" + name).length()));
             }
         }
         return Optional.empty();

@@ -105,6 +105,10 @@ public final class ServiceProxy implements HttpHandler {
                 .skip(1)
                 .toList();
         RouteTable.Service service = routes.find(segments).orElse(null);
+        Optional<String> plain = service == null ? routes.withoutSuffix(request.path(), segments) : Optional.empty();
+        if (plain.isPresent()) {
+            return respond(request.withPath(plain.get()));
+        }
         ServiceRoute route = service == null ? null : service.route(client(request));
         ServiceAccess.Decision decision = route == null
                 ? access.check(request, PathId.ROOT, false)

@@ -85,6 +85,18 @@ class ServiceProxyTest {
     }
 
     @Test
+    void aServiceAlsoHasItsNameWithTheSuffixOfItsLabel() {
+        assertThat(ask("GET", "/service/web-sink/a").status()).isEqualTo(404);
+        feed.put(app(ServiceLabels.SUFFIX, "-sink"), ready("h"));
+        checked.clear();
+
+        assertThat(relay("/service/web-sink/a").dropped()).isEqualTo(2);
+
+        assertThat(checked).containsExactly("/team/web");
+        assertThat(ask("GET", "/service/web-other/a").status()).isEqualTo(404);
+    }
+
+    @Test
     void aServiceCannotSetTheSessionCookie() {
         HttpResponse.Relay relay = relay("/service/web/a");
         assertThat(relay.answer().pass("Set-Cookie", "session=x")).isEmpty();
