@@ -22,6 +22,7 @@ import io.slipway.packages.install.Services;
 import io.slipway.packages.options.DcosOptions;
 import io.slipway.packages.options.FixedOptions;
 import io.slipway.packages.options.KeptDefaults;
+import io.slipway.packages.options.MergedOptions;
 import io.slipway.packages.options.Merging;
 import io.slipway.packages.options.OptionRules;
 import io.slipway.packages.options.OptionsSchema;
@@ -244,7 +245,11 @@ final class ServiceApi {
         }
         ObjectNode kept = target.definition()
                 .config()
-                .map(schema -> RemovedOptions.drop(schema, options, sent))
+                .map(schema -> MergedOptions.carryOver(
+                        current.config().orElseGet(JSON::objectNode),
+                        schema,
+                        RemovedOptions.drop(schema, options, sent),
+                        sent))
                 .orElse(options);
         return new Plan(
                 installed,

@@ -124,7 +124,14 @@ public record Installed(String id, boolean group, List<JsonNode> apps) {
 
     /** The id of the app that knows about its data. */
     String keeper(StoredData data) {
-        return data.app().isEmpty() ? id : id + "/" + data.app();
+        List<String> named = Stream.of(data.app().split(","))
+                .map(app -> app.isEmpty() ? id : id + "/" + app)
+                .toList();
+        return named.stream()
+                .filter(one ->
+                        apps.stream().anyMatch(app -> app.path("id").asText().equals(one)))
+                .findFirst()
+                .orElse(named.getLast());
     }
 
     /** The user's options; empty if they were not stored. */

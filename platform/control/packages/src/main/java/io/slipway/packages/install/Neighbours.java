@@ -123,7 +123,7 @@ record Neighbours(
     /** Passes the secrets of the chosen app, and says what would keep the package from using it. */
     private void complete(Dependency needed, ObjectNode options) {
         String app = needed.app(options);
-        if (!apps.contains(app) && needed.isRequired()) {
+        if (!apps.contains(app) && (needed.isRequired() || !app.endsWith(needed.defaultApp()))) {
             warnings.accept(id + " waits for " + app
                     + ", which does not exist. Install it with 'slipway package install " + needed.packageName()
                     + (app.equals(needed.defaultApp()) ? "" : " --set service.name=" + app.substring(1))

@@ -64,8 +64,10 @@ public record Dependency(String section, JsonNode properties) {
         return "/" + value(options, APP).orElse(defaultApp()).replaceFirst("^/", "");
     }
 
+    /** False also if the user has switched it off with an empty id. */
     public boolean isInCluster(JsonNode options) {
-        return ELSEWHERE.stream().noneMatch(name -> isSet(options, name));
+        return !value(options, APP).equals(Optional.of(""))
+                && ELSEWHERE.stream().noneMatch(name -> isSet(options, name));
     }
 
     /** Whether the user has given the package its own settings for a client, which have a login. */

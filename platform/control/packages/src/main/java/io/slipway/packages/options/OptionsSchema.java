@@ -41,6 +41,7 @@ public final class OptionsSchema {
             .keyword(new NonValidationKeyword(NOTES))
             .keyword(new NonValidationKeyword(Safeguards.KEYWORD))
             .keyword(new NonValidationKeyword(RemovedOptions.KEYWORD))
+            .keyword(new NonValidationKeyword(MergedOptions.KEYWORD))
             .keyword(new NonValidationKeyword(StoredData.KEYWORD))
             .keywords(
                     OptionRules.KEYWORDS.stream().map(NonValidationKeyword::new).toList())

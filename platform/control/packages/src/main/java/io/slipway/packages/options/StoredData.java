@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /**
  * What the keyword {@value #KEYWORD} at the top of a schema says about the data of a package. Pure.
  *
- * @param app the app that knows what a change deletes, below the package's group; empty for a package with one app
+ * @param app the app that knows what a change deletes, below the package's group; empty for a package with one app.
+ *     Of several with commas, the first that an installation has counts
  * @param elsewhere whether the data is in other services, from which that app can delete it
  * @param options those that can delete data, each with a pattern for the parts of its value that can
  * @param periods the options that say how long data is kept, such as {@code 15d}, each with that data in words
