@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The package edge with HAProxy, and Pebble as its ACME server, all on loopback. */
 @Needs({Need.HAPROXY, Need.PEBBLE, Need.OPENSSL, Need.CHROMIUM})
 @SystemTest
+@LongTest(guards = "edge")
 class EdgeSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String LOOPBACK = "127.0.0.1";

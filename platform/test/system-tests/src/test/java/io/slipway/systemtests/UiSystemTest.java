@@ -1,5 +1,6 @@
 package io.slipway.systemtests;
 
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Needs(Need.CHROMIUM)
 @SystemTest(defaultPorts = true)
+@LongTest(guards = {"ui", "overview"})
 class UiSystemTest {
     private Slipway slipway;
     private UiBrowser ui;

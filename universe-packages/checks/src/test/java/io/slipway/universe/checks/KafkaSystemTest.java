@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real Kafka nodes from the package's template. */
 @SystemTest(part = Part.SERVICES)
+@LongTest(guards = "kafka")
 class KafkaSystemTest {
     private static final String SMALL = "'heap':128,'mem':384";
 
@@ -177,7 +178,6 @@ class KafkaSystemTest {
     }
 
     @Test
-    @LongTest(guards = "kafka")
     void threeNodesSurviveTheLossOfTheirLeaderAndOfItsData() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
             List<PackagedNode> nodes = cluster.install("kafka", "{'node':{'count':3," + SMALL + "}}");
