@@ -208,14 +208,14 @@
             <resource>
                 <!-- The one file that all pages of Slipway share. -->
                 <directory>../../platform/base/http/src/main/resources/io/slipway/http</directory>
-                <targetPath>io/slipway/pipeline/timeseries/query</targetPath>
+                <targetPath>io/slipway/pipeline/timeseries/query/kairos</targetPath>
                 <includes>
                     <include>theme.css</include>
                 </includes>
             </resource>
             <resource>
                 <directory>../../platform/base/runtime/src/main/resources/io/slipway/runtime/version</directory>
-                <targetPath>io/slipway/pipeline/timeseries/serving</targetPath>
+                <targetPath>io/slipway/pipeline/timeseries/http</targetPath>
                 <filtering>true</filtering>
             </resource>
         </resources>

@@ -1,9 +1,9 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.core.Store;
-import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.model.Store;
+import io.slipway.pipeline.timeseries.model.StoreException;
+import io.slipway.pipeline.timeseries.storage.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.storage.cassandra.StoreAddress;
 import io.slipway.runtime.loop.Daemons;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

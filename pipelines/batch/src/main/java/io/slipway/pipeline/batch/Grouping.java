@@ -1,8 +1,8 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.core.Tags;
-import io.slipway.pipeline.timeseries.rollups.Cell;
-import io.slipway.pipeline.timeseries.rollups.Group;
+import io.slipway.pipeline.timeseries.model.Tags;
+import io.slipway.pipeline.timeseries.model.rollups.Cell;
+import io.slipway.pipeline.timeseries.model.rollups.Group;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.time.Instant;

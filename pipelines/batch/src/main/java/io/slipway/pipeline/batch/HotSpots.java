@@ -1,7 +1,7 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.rollups.Cell;
-import io.slipway.pipeline.timeseries.rollups.HotSpot;
+import io.slipway.pipeline.timeseries.model.rollups.Cell;
+import io.slipway.pipeline.timeseries.model.rollups.HotSpot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.core.Tags;
-import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.model.Tags;
+import io.slipway.pipeline.timeseries.model.Value;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;

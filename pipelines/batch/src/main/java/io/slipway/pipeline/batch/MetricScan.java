@@ -1,10 +1,10 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.core.Bucket;
-import io.slipway.pipeline.timeseries.core.Layout;
-import io.slipway.pipeline.timeseries.core.Store;
-import io.slipway.pipeline.timeseries.core.Tags;
-import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.model.Bucket;
+import io.slipway.pipeline.timeseries.model.Layout;
+import io.slipway.pipeline.timeseries.model.Store;
+import io.slipway.pipeline.timeseries.model.Tags;
+import io.slipway.pipeline.timeseries.model.Value;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.core.Bucket;
-import io.slipway.pipeline.timeseries.core.Store;
-import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.model.Bucket;
+import io.slipway.pipeline.timeseries.model.Store;
+import io.slipway.pipeline.timeseries.model.Tags;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

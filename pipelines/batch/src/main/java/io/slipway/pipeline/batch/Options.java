@@ -1,7 +1,7 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.pipeline.timeseries.storage.cassandra.StoreAddress;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.ZoneId;

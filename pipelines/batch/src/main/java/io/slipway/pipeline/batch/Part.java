@@ -1,7 +1,7 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.core.Bucket;
-import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.model.Bucket;
+import io.slipway.pipeline.timeseries.model.Tags;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;

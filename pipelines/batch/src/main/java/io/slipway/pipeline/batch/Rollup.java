@@ -1,12 +1,12 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.cassandra.RollupStore;
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.core.Bucket;
-import io.slipway.pipeline.timeseries.rollups.Group;
-import io.slipway.pipeline.timeseries.rollups.HotSpot;
-import io.slipway.pipeline.timeseries.rollups.RollupRun;
+import io.slipway.pipeline.timeseries.model.Bucket;
+import io.slipway.pipeline.timeseries.model.rollups.Group;
+import io.slipway.pipeline.timeseries.model.rollups.HotSpot;
+import io.slipway.pipeline.timeseries.model.rollups.RollupRun;
+import io.slipway.pipeline.timeseries.storage.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.storage.cassandra.RollupStore;
+import io.slipway.pipeline.timeseries.storage.cassandra.StoreAddress;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Iterator;

@@ -1,6 +1,6 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.rollups.HotSpot;
+import io.slipway.pipeline.timeseries.model.rollups.HotSpot;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.pipeline.timeseries.settings.SettingsException;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.model.Store;
 import java.io.Serializable;
 import java.util.function.Function;
 

@@ -1,9 +1,9 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.core.StoreException;
-import io.slipway.pipeline.timeseries.installations.InstalledStore;
+import io.slipway.pipeline.timeseries.model.StoreException;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.pipeline.timeseries.storage.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.storage.installations.InstalledStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

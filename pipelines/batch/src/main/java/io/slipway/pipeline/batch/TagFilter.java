@@ -1,6 +1,6 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.model.Tags;
 import java.io.Serializable;
 import java.util.Set;
 import java.util.function.Predicate;

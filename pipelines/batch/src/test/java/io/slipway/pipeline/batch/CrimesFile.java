@@ -1,6 +1,6 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.rollups.Group;
+import io.slipway.pipeline.timeseries.model.rollups.Group;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -2,15 +2,15 @@ package io.slipway.pipeline.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.pipeline.timeseries.core.Layouts;
-import io.slipway.pipeline.timeseries.core.Parsed;
-import io.slipway.pipeline.timeseries.core.Series;
-import io.slipway.pipeline.timeseries.core.StoredPoint;
-import io.slipway.pipeline.timeseries.core.Tags;
-import io.slipway.pipeline.timeseries.rollups.Group;
-import io.slipway.pipeline.timeseries.rows.Row;
-import io.slipway.pipeline.timeseries.rows.RowReader;
-import io.slipway.pipeline.timeseries.tables.Format;
+import io.slipway.pipeline.timeseries.ingest.files.formats.Row;
+import io.slipway.pipeline.timeseries.ingest.files.formats.RowReader;
+import io.slipway.pipeline.timeseries.ingest.files.mapping.Format;
+import io.slipway.pipeline.timeseries.model.Layouts;
+import io.slipway.pipeline.timeseries.model.Parsed;
+import io.slipway.pipeline.timeseries.model.Series;
+import io.slipway.pipeline.timeseries.model.StoredPoint;
+import io.slipway.pipeline.timeseries.model.Tags;
+import io.slipway.pipeline.timeseries.model.rollups.Group;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

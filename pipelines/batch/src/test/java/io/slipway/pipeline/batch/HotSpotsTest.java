@@ -2,7 +2,7 @@ package io.slipway.pipeline.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.pipeline.timeseries.rollups.HotSpot;
+import io.slipway.pipeline.timeseries.model.rollups.HotSpot;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

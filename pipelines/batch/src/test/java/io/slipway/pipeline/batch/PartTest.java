@@ -2,8 +2,8 @@ package io.slipway.pipeline.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.pipeline.timeseries.core.Bucket;
-import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.model.Bucket;
+import io.slipway.pipeline.timeseries.model.Tags;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

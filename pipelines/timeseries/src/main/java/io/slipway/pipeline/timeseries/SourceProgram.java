@@ -1,18 +1,19 @@
 package io.slipway.pipeline.timeseries;
 
-import io.slipway.pipeline.timeseries.kafka.KafkaUnavailableException;
-import io.slipway.pipeline.timeseries.kafka.Source;
-import io.slipway.pipeline.timeseries.kafka.TopicAddress;
-import io.slipway.pipeline.timeseries.kafka.Topics;
-import io.slipway.pipeline.timeseries.rows.Input;
-import io.slipway.pipeline.timeseries.rows.RowReader;
-import io.slipway.pipeline.timeseries.serving.ProgramStatus;
-import io.slipway.pipeline.timeseries.serving.Response;
-import io.slipway.pipeline.timeseries.serving.WebServer;
+import io.slipway.pipeline.timeseries.http.ProgramStatus;
+import io.slipway.pipeline.timeseries.http.Response;
+import io.slipway.pipeline.timeseries.http.WebServer;
+import io.slipway.pipeline.timeseries.ingest.files.formats.Input;
+import io.slipway.pipeline.timeseries.ingest.files.formats.RowReader;
+import io.slipway.pipeline.timeseries.ingest.files.mapping.Format;
+import io.slipway.pipeline.timeseries.ingest.files.mapping.Options;
+import io.slipway.pipeline.timeseries.ingest.files.mapping.TableException;
+import io.slipway.pipeline.timeseries.ingest.kafka.Source;
+import io.slipway.pipeline.timeseries.ingest.kafka.TopicAddress;
+import io.slipway.pipeline.timeseries.ingest.kafka.Topics;
+import io.slipway.pipeline.timeseries.server.Program;
 import io.slipway.pipeline.timeseries.settings.Settings;
-import io.slipway.pipeline.timeseries.tables.Format;
-import io.slipway.pipeline.timeseries.tables.Options;
-import io.slipway.pipeline.timeseries.tables.TableException;
+import io.slipway.pipeline.timeseries.storage.installations.Brokers;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
@@ -33,16 +34,15 @@ public final class SourceProgram {
 
     private static void run(Program program, Settings settings) throws Exception {
         WebServer.Address address = WebServer.Address.from(settings, 7182);
-        TopicAddress topics = TopicAddress.from(settings);
+        var brokers = Brokers.from(settings, System.getenv());
+        if (!brokers.areNamed()) {
+            settings.addresses("KAFKA_BOOTSTRAP_SERVERS"); // reports that it is missing
+        }
+        TopicAddress named = TopicAddress.from(settings, "");
         var input = new Input(settings.text("SOURCE", Input.SAMPLE));
         Format format = format(settings);
-        var plan = new Source.Plan(
-                topics,
-                input.name(),
-                settings.number("RATE", 0, 0, Integer.MAX_VALUE),
-                settings.number("ROWS", 0, 0, Integer.MAX_VALUE),
-                Path.of(System.getProperty("java.io.tmpdir")),
-                Runtime.getRuntime().maxMemory() / 3);
+        int rate = settings.number("RATE", 0, 0, Integer.MAX_VALUE);
+        int maxRows = settings.number("ROWS", 0, 0, Integer.MAX_VALUE);
         settings.check();
         var status = new ProgramStatus("source", InstantSource.system());
         var started = new AtomicReference<@Nullable Source>();
@@ -51,9 +51,18 @@ public final class SourceProgram {
                 status,
                 () -> counters(started.get()),
                 request -> Response.error(404, "unknown path " + request.path())));
-        if (program.retry(() -> createTopics(topics), KafkaUnavailableException.class, status) == null) {
+        TopicAddress topics = program.retry(() -> createTopics(named, brokers), RuntimeException.class, status);
+        if (topics == null) {
             return;
         }
+        Path folder = Path.of(System.getProperty("java.io.tmpdir"));
+        var plan = new Source.Plan(
+                topics,
+                input.name(),
+                rate,
+                maxRows,
+                folder,
+                Runtime.getRuntime().maxMemory() / 3);
         Source source = program.closeAtEnd(new Source(plan, InstantSource.system()));
         started.set(source);
         program.onStop(source::stop);
@@ -86,10 +95,12 @@ public final class SourceProgram {
         return source == null ? Map.of("done", false) : source.counters();
     }
 
-    private static boolean createTopics(TopicAddress address) {
+    private static TopicAddress createTopics(TopicAddress named, Brokers brokers) {
+        TopicAddress address =
+                named.at(brokers.find().orElseThrow(() -> new IllegalStateException(brokers.whyAbsent())));
         try (var topics = new Topics(address)) {
             topics.create();
-            return true;
+            return address;
         }
     }
 }

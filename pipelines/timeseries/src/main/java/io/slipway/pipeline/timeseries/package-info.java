@@ -1,4 +1,4 @@
-/** The four programs of the pipeline, one main class each, and their wiring. */
+/** The main classes. */
 @NullMarked
 package io.slipway.pipeline.timeseries;
 

@@ -418,10 +418,10 @@ class DependencyRulesTest {
                 "org.eclipse.jetty..",
                 "io.slipway.http.jetty..",
                 "io.slipway.universe.controller..",
-                "io.slipway.pipeline.timeseries.serving..");
-        onlyIn("com.google.re2j..", "io.slipway.agent.logs.search..", "io.slipway.pipeline.timeseries.prometheus..");
-        onlyIn("org.roaringbitmap..", "io.slipway.pipeline.timeseries.chunks..");
-        onlyIn("io.opentelemetry..", "io.slipway.pipeline.timeseries.otlp..");
+                "io.slipway.pipeline.timeseries.http..");
+        onlyIn("com.google.re2j..", "io.slipway.agent.logs.search..", "io.slipway.pipeline.timeseries.query.promql..");
+        onlyIn("org.roaringbitmap..", "io.slipway.pipeline.timeseries.storage..");
+        onlyIn("io.opentelemetry..", "io.slipway.pipeline.timeseries.ingest.otlp..");
         onlyIn("com.github.dockerjava..", "io.slipway.agent.container.docker..", "io.slipway.testcontainers..");
         onlyIn("org.testcontainers..", "io.slipway.testcontainers..");
         onlyIn("com.sun.jna..", "io.slipway.agent.container.gateway..");

@@ -68,7 +68,7 @@ class PackageLoginsSystemTest {
     void thePipelineKeepsItsPointsWhileCassandraGetsAndLosesALogin() throws IOException {
         assertThat(ann.run("slipway package install kafka")).contains("broker.bankkafka.l4lb");
         assertThat(ann.run("slipway package install timeseries")).contains("waits for /bank/cassandra");
-        ann.await("slipway app status bank/timeseries/schema", "waits for /bank/cassandra, which does not exist");
+        ann.await("slipway app status bank/timeseries/query", "waits for /bank/cassandra, which does not exist");
         ann.run(
                 "slipway package install cassandra --set security.login=false --set cassandra.ring-delay-ms=3000 --set node.unique-hosts=false --wait");
         ann.run(
@@ -133,7 +133,7 @@ class PackageLoginsSystemTest {
     private void countWithSpark() throws IOException {
         String keyspace = Slipway.JSON
                 .readTree(ann.run("curl -s -u slipway:$(slipway secret get bank/timeseries/password) "
-                        + address("timeseries/schema") + "/status"))
+                        + address("timeseries/query") + "/status"))
                 .path("keyspace")
                 .asText();
         String batch = Slipway.JSON

@@ -11,7 +11,6 @@ import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -43,22 +42,24 @@ class PipelineRestoreSystemTest {
             try (var load = new PointLoad(fleet, broker.path("host").asText() + ":" + broker.at("/ports/0"))) {
                 run("service cassandra plan start restart --wait");
                 load.verify("after all nodes have restarted");
-                run("app restart timeseries/schema --wait"); // it compacts when it starts
+                run("app restart timeseries/query --wait"); // it compacts when it starts
+                Slipway.await("the first block", Duration.ofMinutes(3), () -> hasBlocks() ? true : null);
                 Set<Long> saved = load.read("before the backup");
                 run("service cassandra plan start backup -p name=monday --wait");
                 refusesTheRestoreOfOneVolume(backups.resolve("node.tar.gz"));
                 load.verify("after the backup");
 
                 restore();
-                assertThat(cql("SELECT JSON part FROM timeseries.chunk_blocks LIMIT 1"))
-                        .contains("\"part\"");
+                assertThat(hasBlocks()).isTrue();
                 load.expectOnly(saved);
-                for (String app : List.of("schema", "sink", "query")) {
-                    run("app scale timeseries/" + app + " 1 --wait");
-                }
+                run("app scale timeseries/query 1 --wait");
                 load.verify("after the restore");
             }
         }
+    }
+
+    private boolean hasBlocks() {
+        return cql("SELECT JSON part FROM timeseries.chunk_blocks LIMIT 1").contains("\"part\"");
     }
 
     private void refusesTheRestoreOfOneVolume(Path saved) {
@@ -67,7 +68,7 @@ class PipelineRestoreSystemTest {
         Slipway.Outcome refused = fleet.cli(("volume import /cassandra --instance 1 " + saved + " --yes").split(" "));
 
         assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.err()).contains("/timeseries/query, /timeseries/schema, /timeseries/sink would mix");
+        assertThat(refused.err()).contains("/timeseries/query would mix");
     }
 
     private void restore() {

@@ -15,7 +15,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -81,17 +80,14 @@ class PipelineSystemTest {
         assertThat(first.err()).contains("cluster: started at " + slipway.url());
         assertThat(link()).startsWith(slipway.url() + "/login?token=").endsWith("&to=/service/timeseries/");
         assertThat(rowsOfQuery()).isEqualTo(expected);
-        assertThat(Slipway.at(endpoint("timeseries/schema"))
-                        .with(List.of(
-                                "Authorization",
-                                "Bearer "
-                                        + succeeds("secret", "get", "timeseries/password")
-                                                .out()
-                                                .strip()))
-                        .json("/storage")
-                        .path("format")
-                        .asText())
-                .isEqualTo("chunks");
+        Slipway.await(
+                "a partition for each process",
+                LONG,
+                () -> slipway.json("/service/timeseries/storage")
+                                .path("spreadLog")
+                                .asBoolean()
+                        ? true
+                        : null);
     }
 
     /** The table of SECURITY.md for a laptop. Each port that is open is in docs/reference/data-services.md. */
@@ -111,13 +107,9 @@ class PipelineSystemTest {
                         "/kafka health: open",
                         "/kafka metrics: open",
                         "/kafka named: login",
+                        "/timeseries/query health: open",
                         "/timeseries/query http: login",
-                        "/timeseries/query metrics: open",
-                        "/timeseries/schema health: open",
-                        "/timeseries/schema http: login",
-                        "/timeseries/schema metrics: open",
-                        "/timeseries/sink http: login",
-                        "/timeseries/sink metrics: open");
+                        "/timeseries/query metrics: open");
     }
 
     @Test
@@ -136,6 +128,10 @@ class PipelineSystemTest {
                         "timeseries_points_stored_total",
                         "timeseries_queries_total");
         assertThat(slipway.cli("pipeline", "dead-letters", "list").out()).contains("no open dead letters");
+        assertThat(slipway.json("/service/timeseries-sink/dead-letters/open")
+                        .path("open")
+                        .asInt(-1))
+                .isZero();
     }
 
     @Test
@@ -273,12 +269,6 @@ class PipelineSystemTest {
 
     private static String link() {
         return first.out().replaceFirst("(?s).*Chart: +(\\S+).*", "$1");
-    }
-
-    private static String endpoint(String app) {
-        JsonNode task = slipway.awaitRunning(app, 1, Duration.ofMinutes(2)).get(0);
-        return "http://" + task.path("host").asText() + ":"
-                + task.path("ports").get(0).asInt();
     }
 
     private static ProcessHandle javaOf(JsonNode task) {

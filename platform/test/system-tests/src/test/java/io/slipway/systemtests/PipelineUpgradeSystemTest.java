@@ -58,7 +58,15 @@ class PipelineUpgradeSystemTest {
             fleet.start();
             fleet.run("package", "install", "kafka");
             fleet.run("package", "install", "cassandra", "--wait", "--set", "cassandra.ring-delay-ms=3000");
-            fleet.run("package", "install", "timeseries", "--wait", "--set", "storage.format=" + format);
+            fleet.run(
+                    "package",
+                    "install",
+                    "timeseries",
+                    "--wait",
+                    "--set",
+                    "storage.format=" + format,
+                    "--set",
+                    "sink.mem=480");
             try (var load = new PointLoad(fleet, address("kafka"))) {
                 load.verify("before the upgrade");
                 assertThat(storageFormat()).isEqualTo(format);
@@ -76,7 +84,18 @@ class PipelineUpgradeSystemTest {
                         LONG,
                         () -> fleet.cli("master", "finalize").exitCode() == 0 ? true : null);
                 runWhileReading(load, "after finalizing", "package", "update", "timeseries", "--wait");
-                assertThat(versions()).doesNotContain(release.version());
+                JsonNode apps = fleet.frontDoor(fleet.awaitLeader())
+                        .json("/v2/groups/timeseries")
+                        .path("apps");
+                assertThat(apps).hasSize(1);
+                assertThat(apps.at("/0/mem").asInt())
+                        .as("that of query and sink")
+                        .isEqualTo(512 + 480);
+                Slipway.await(
+                        "the spread log",
+                        LONG,
+                        () -> ask("query", "/storage").path("spreadLog").asBoolean() ? true : null);
+                runWhileReading(load, "with the spread log", "app", "restart", "/timeseries/query", "--wait");
             }
         }
     }

@@ -105,7 +105,7 @@ class SavedPackagesSystemTest {
 
             assertThat(output).contains("to keep the earlier one, set node.count=1");
             assertThat(releases(cluster).values()).isNotEmpty().doesNotContainAnyElementsOf(superseded());
-            JsonNode sink = cluster.json("/v2/apps/timeseries-0/sink").at("/app/env");
+            JsonNode sink = cluster.json("/v2/apps/timeseries-0/query").at("/app/env");
             assertThat(sink.path("CASSANDRA_KEYSPACE").asText()).isEqualTo("timeseries");
             assertThat(sink.path("OWN_NAMES").asText())
                     .as("it does not choose a keyspace, and the group follows that one")

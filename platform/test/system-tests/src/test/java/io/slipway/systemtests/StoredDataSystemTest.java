@@ -88,10 +88,10 @@ class StoredDataSystemTest {
 
     private void aLostFormatIsCritical() {
         shell.run(CQL + "'TRUNCATE timeseries.storage'");
-        JsonNode problem = slipway.awaitProblem("service-warning:/timeseries/schema");
+        JsonNode problem = slipway.awaitProblem("service-warning:/timeseries/query");
         assertThat(problem.toString()).contains("critical", "has lost the row with its format");
 
-        shell.run("slipway app restart timeseries/schema --wait");
+        shell.run("slipway app restart timeseries/query --wait");
         assertThat(shell.run(CQL + "'SELECT count(format) FROM timeseries.storage'"))
                 .containsPattern("(?m)^ *0 *$");
         String remedy = problem.toString().replaceFirst(".*(UPDATE .*? part = 0).*", "$1");
@@ -99,7 +99,7 @@ class StoredDataSystemTest {
         Slipway.await(
                 "the pipeline to work again",
                 Duration.ofMinutes(5),
-                () -> slipway.get("/services/timeseries/schema/v1/show/deletions?values=e30")
+                () -> slipway.get("/services/timeseries/query/v1/show/deletions?values=e30")
                                         .statusCode()
                                 == 200
                         ? true

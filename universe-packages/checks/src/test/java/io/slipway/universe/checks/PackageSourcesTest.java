@@ -237,10 +237,8 @@ class PackageSourcesTest {
                 .render("{'service':{'name':'" + group + "'},'kafka':{'app':'/" + below + "'}}");
         assertThat(accepted(json))
                 .extracting(app -> app.id().toString())
-                .containsExactlyInAnyOrder("/" + group + "/schema", "/" + group + "/sink", "/" + group + "/query");
-        assertThat(accepted(json))
-                .anySatisfy(app ->
-                        assertThat(String.valueOf(app.cmd())).contains("Endpoints /" + below + " broker --wait"));
+                .containsExactlyInAnyOrder("/" + group + "/query");
+        assertThat(json.at("/apps/0/env/KAFKA_APP").asText()).isEqualTo("/" + below);
     }
 
     @Test

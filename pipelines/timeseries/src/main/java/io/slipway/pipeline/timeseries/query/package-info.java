@@ -1,4 +1,4 @@
-/** The KairosDB API and the web page. */
+/** The ways in which points are read. All of them select series from the store. */
 @NullMarked
 package io.slipway.pipeline.timeseries.query;
 

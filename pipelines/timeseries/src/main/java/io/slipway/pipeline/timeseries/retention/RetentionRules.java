@@ -1,6 +1,6 @@
 package io.slipway.pipeline.timeseries.retention;
 
-import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.model.Bucket;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import java.util.ArrayList;
 import java.util.Arrays;

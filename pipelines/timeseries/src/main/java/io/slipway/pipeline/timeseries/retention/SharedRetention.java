@@ -1,6 +1,6 @@
 package io.slipway.pipeline.timeseries.retention;
 
-import io.slipway.pipeline.timeseries.core.Installation;
+import io.slipway.pipeline.timeseries.model.Installation;
 import io.slipway.pipeline.timeseries.retention.RetentionRules.Rule;
 import java.util.Comparator;
 import java.util.List;

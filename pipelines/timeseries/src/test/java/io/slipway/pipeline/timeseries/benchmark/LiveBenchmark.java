@@ -31,9 +31,10 @@ final class LiveBenchmark {
         int scale = settings.number("SCALE", 1, 1, 100);
         int minutes = settings.number("MINUTES", 10, 1, 1440); // ten have one compaction
         Duration time = Duration.ofSeconds(settings.number("SECONDS", 10, 1, 3600));
+        boolean withKafka = settings.number("KAFKA", 0, 0, 1) == 1;
         settings.check();
         try (var theirs = new VictoriaSide(folder);
-                var ours = PipelineSide.asInstalled(folder);
+                var ours = PipelineSide.asInstalled(folder, withKafka);
                 LiveInput input = start(source, List.of(ours, theirs), scale, folder)) {
             pass(START);
             Map<String, Double> ourStart = ours.cpuMs();

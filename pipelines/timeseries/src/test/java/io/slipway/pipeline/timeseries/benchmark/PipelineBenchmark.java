@@ -1,9 +1,9 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
-import io.slipway.pipeline.timeseries.cassandra.Keyspace;
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.pipeline.timeseries.storage.cassandra.Keyspace;
+import io.slipway.pipeline.timeseries.storage.cassandra.Migrator;
+import io.slipway.pipeline.timeseries.storage.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.testing.CassandraServer;
 import io.slipway.pipeline.timeseries.testing.ChildProcess;
 import io.slipway.pipeline.timeseries.testing.KafkaServer;

@@ -19,7 +19,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
@@ -31,14 +30,13 @@ import javax.management.ObjectName;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
-/** One Cassandra node, and the programs schema and query with the JVM options of the package. */
+/** One Cassandra node, and the pipeline with the JVM options of the package. */
 final class PipelineSide extends Side {
     private static final String KEYSPACE = "timeseries";
 
     /** Of the packages cassandra and kafka. */
     private static final int DEFAULT_HEAP_MB = 256;
 
-    private final int schemaPort = Ports.free();
     private final int jmxPort = Ports.free();
     private final Path folder;
     private final CassandraServer cassandra;
@@ -50,40 +48,48 @@ final class PipelineSide extends Side {
         void forceKeyspaceCompaction(boolean split, String keyspace, String... tables);
     }
 
-    /** @param ofSchema the settings that differ from the defaults */
-    PipelineSide(Path folder, Map<String, String> ofSchema, int cassandraHeapMb) throws IOException {
+    /** @param settings the settings that differ from the defaults */
+    PipelineSide(Path folder, Map<String, String> settings, int cassandraHeapMb) throws IOException {
         this.folder = folder;
         cassandra = new CassandraServer(folder.resolve("cassandra"), cassandraHeapMb)
                 .withJmx(jmxPort)
                 .start();
         processes.put("cassandra", cassandra.process());
-        start("Schema", schemaPort, ofSchema);
-        start("Query", port, Map.of());
+        start(settings);
     }
 
-    /** All five processes of the three packages, with their default settings. */
-    static PipelineSide asInstalled(Path folder) throws IOException {
+    /** The packages with their default settings. */
+    static PipelineSide asInstalled(Path folder, boolean withKafka) throws IOException {
+        if (!withKafka) {
+            return new PipelineSide(folder, Map.of(), DEFAULT_HEAP_MB);
+        }
         var kafka = new KafkaServer(folder.resolve("kafka"), DEFAULT_HEAP_MB).start();
         var topic = Map.of("KAFKA_BOOTSTRAP_SERVERS", kafka.address(), "KAFKA_TOPIC", KEYSPACE);
         var side = new PipelineSide(folder, topic, DEFAULT_HEAP_MB);
         side.processes.put("kafka", kafka.process());
-        side.start("Sink", Ports.free(), topic);
         return side;
     }
 
-    private void start(String program, int at, Map<String, String> settings) throws IOException {
+    private void start(Map<String, String> settings) throws IOException {
+        processes.put("pipeline", start(folder, cassandra, port, settings));
+    }
+
+    /** Returns when an instance serves at a port. */
+    static ChildProcess start(Path folder, CassandraServer cassandra, int port, Map<String, String> settings)
+            throws IOException {
         var environment = new HashMap<>(settings);
         environment.put("MALLOC_ARENA_MAX", "2"); // as in the package
-        environment.put("PORT0", Integer.toString(at));
+        environment.put("PORT0", Integer.toString(port));
         environment.put("CASSANDRA_CONTACT_POINTS", cassandra.address());
-        environment.put("CASSANDRA_KEYSPACE", KEYSPACE);
-        String main = "io.slipway.pipeline.timeseries." + program + "Program";
-        String name = program.toLowerCase(Locale.ROOT);
+        environment.putIfAbsent("CASSANDRA_KEYSPACE", KEYSPACE);
+        String main = "io.slipway.pipeline.timeseries.TimeseriesProgram";
         var arguments = new ArrayList<>(jvmOptions(main));
-        System.out.println("starting " + name + " with " + String.join(" ", arguments));
+        System.out.println("starting the pipeline with " + String.join(" ", arguments));
         arguments.addAll(List.of("-cp", ChildProcess.ownClassPath(), main));
-        processes.put(name, ChildProcess.java(folder, folder.resolve(name + ".log"), environment, arguments));
-        awaitHealthy(at);
+        ChildProcess process =
+                ChildProcess.java(folder, folder.resolve("pipeline-" + port + ".log"), environment, arguments);
+        awaitHealthy(port);
+        return process;
     }
 
     /** Those in the newest release of the package, with the defaults of its options. */
@@ -111,7 +117,7 @@ final class PipelineSide extends Side {
     @Override
     void settle() {
         Await.value("the compaction", PATIENCE, () -> {
-            HttpResponse<String> answer = send(schemaPort, "/storage", "");
+            HttpResponse<String> answer = send(port, "/storage", "");
             if (new JsonMapper().readTree(ok(answer)).path("uncompacted").asLong() == 0) {
                 return true;
             }

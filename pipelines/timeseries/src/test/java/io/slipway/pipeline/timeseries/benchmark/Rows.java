@@ -1,14 +1,14 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
-import io.slipway.pipeline.timeseries.core.Parsed;
-import io.slipway.pipeline.timeseries.core.Point;
-import io.slipway.pipeline.timeseries.core.PointJson;
-import io.slipway.pipeline.timeseries.core.Tags;
-import io.slipway.pipeline.timeseries.core.Value;
-import io.slipway.pipeline.timeseries.rows.Row;
-import io.slipway.pipeline.timeseries.rows.RowReader;
+import io.slipway.pipeline.timeseries.ingest.files.formats.Row;
+import io.slipway.pipeline.timeseries.ingest.files.formats.RowReader;
+import io.slipway.pipeline.timeseries.ingest.files.mapping.Format;
+import io.slipway.pipeline.timeseries.model.Parsed;
+import io.slipway.pipeline.timeseries.model.Point;
+import io.slipway.pipeline.timeseries.model.PointJson;
+import io.slipway.pipeline.timeseries.model.Tags;
+import io.slipway.pipeline.timeseries.model.Value;
 import io.slipway.pipeline.timeseries.sample.CrimeGenerator;
-import io.slipway.pipeline.timeseries.tables.Format;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -41,8 +41,11 @@ public final class TimeseriesBenchmark {
         System.setProperty(ChildProcess.OWN_SESSIONS, "true");
         Path folder = Files.createTempDirectory("timeseries-benchmark-");
         System.out.println("after a failure, the logs stay in " + folder);
-        ObjectNode result =
-                settings.text("LIVE", "").isEmpty() ? bulk(settings, folder) : LiveBenchmark.run(settings, folder);
+        ObjectNode result = switch (settings.text("LIVE", "")) {
+            case "" -> bulk(settings, folder);
+            case "scaling" -> ScalingBenchmark.run(settings, folder);
+            default -> LiveBenchmark.run(settings, folder);
+        };
         if (List.of(arguments).contains("--json")) {
             System.out.println(result);
         }
@@ -97,9 +100,9 @@ public final class TimeseriesBenchmark {
         Map<String, Long> peaks = ours.peakMegabytes();
         table.add(
                 new Comparison.Row(
-                        "peak memory of query",
+                        "peak memory of the pipeline",
                         "MB",
-                        peaks.get("query"),
+                        peaks.get("pipeline"),
                         theirs.peakMegabytes().get(VictoriaSide.NAME)),
                 peaks.toString());
         return table.json("timeseries-" + input.variant().label(), disk);

@@ -2,7 +2,7 @@ package io.slipway.pipeline.timeseries.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.pipeline.timeseries.core.Installation;
+import io.slipway.pipeline.timeseries.model.Installation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

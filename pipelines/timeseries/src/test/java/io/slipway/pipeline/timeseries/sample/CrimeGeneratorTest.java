@@ -2,10 +2,10 @@ package io.slipway.pipeline.timeseries.sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.pipeline.timeseries.core.Parsed;
-import io.slipway.pipeline.timeseries.rows.Row;
-import io.slipway.pipeline.timeseries.rows.RowReader;
-import io.slipway.pipeline.timeseries.tables.Format;
+import io.slipway.pipeline.timeseries.ingest.files.formats.Row;
+import io.slipway.pipeline.timeseries.ingest.files.formats.RowReader;
+import io.slipway.pipeline.timeseries.ingest.files.mapping.Format;
+import io.slipway.pipeline.timeseries.model.Parsed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,8 +3,9 @@ package io.slipway.pipeline.timeseries.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.kafka.TopicAddress;
+import io.slipway.pipeline.timeseries.ingest.kafka.TopicAddress;
+import io.slipway.pipeline.timeseries.storage.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.storage.installations.Brokers;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,8 @@ class SettingsTest {
                         "a b"));
         settings.number("PORT0", 1, 0, 65535);
         StoreAddress.from(settings);
-        TopicAddress.from(settings);
+        TopicAddress.from(settings, "");
+        settings.addresses("KAFKA_BOOTSTRAP_SERVERS");
 
         SettingsException problems = catchThrowableOfType(SettingsException.class, settings::check);
 
@@ -60,18 +62,19 @@ class SettingsTest {
     void derivesTheDeadLetterTopicFromTheTopic() {
         var settings = new Settings(new String[] {"--kafka-topic", "t"}, Map.of("KAFKA_BOOTSTRAP_SERVERS", "a:1, b:2"));
 
-        assertThat(TopicAddress.from(settings)).isEqualTo(new TopicAddress("a:1,b:2", "t", "t-dead-letters", 4, 0));
+        assertThat(TopicAddress.from(settings, Brokers.from(settings, Map.of()).servers()))
+                .isEqualTo(new TopicAddress("a:1,b:2", "t", "t-dead-letters", 4, 0));
     }
 
     @Test
     void readsTheUserOfKafkaFromOneText() {
-        TopicAddress address = TopicAddress.from(new Settings(
-                new String[0],
-                Map.of(
-                        "KAFKA_BOOTSTRAP_SERVERS",
-                        "a:1",
-                        "KAFKA_CLIENT_PROPERTIES",
-                        "bootstrap.servers=old:1\nsasl.jaas.config=module username=\"u\" password=\"p\";")));
+        TopicAddress address = TopicAddress.from(
+                new Settings(
+                        new String[0],
+                        Map.of(
+                                "KAFKA_CLIENT_PROPERTIES",
+                                "bootstrap.servers=old:1\nsasl.jaas.config=module username=\"u\" password=\"p\";")),
+                "a:1");
         assertThat(address.client()).isEqualTo(Map.of("sasl.jaas.config", "module username=\"u\" password=\"p\";"));
         assertThat(address.toString()).isEqualTo("timeseries-points at a:1");
     }

@@ -50,30 +50,28 @@ class CorrectionsTest {
         String assault = row("10/18/2015 11:50:00 PM", "ASSAULT", "003", false);
         String battery = row("10/18/2015 11:50:00 PM", "BATTERY", "003", false);
         try (Pipeline pipeline = new Pipeline(
-                        folder,
-                        "corrections",
-                        servers.kafka().address(),
-                        servers.cassandra().address())
-                .withTables()) {
-            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
-            ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
+                folder,
+                "corrections",
+                servers.kafka().address(),
+                servers.cassandra().address())) {
+            ProgramProcess sink = pipeline.start().awaitReady();
             pipeline.send(file(assault, OTHER, assault, battery));
             awaitChecked(sink);
-            assertThat(Pipeline.counts(query, "crimes", "type")).isEqualTo(Map.of("BATTERY", 1L, "THEFT", 1L));
+            assertThat(Pipeline.counts(sink, "crimes", "type")).isEqualTo(Map.of("BATTERY", 1L, "THEFT", 1L));
             assertThat(sink.status().path("corrected").asInt()).isOne();
 
             // Both loads wait in the topic when the next sink starts, which may read the later one first.
             assertThat(sink.process().terminate(Duration.ofSeconds(30))).isEqualTo(143);
             pipeline.send(file(assault));
             pipeline.send(file(row("10/17/2015 11:50:00 PM", "HOMICIDE", "007", true)));
-            ProgramProcess next = pipeline.start("SinkProgram").awaitHealthy();
+            ProgramProcess next = pipeline.start().awaitReady();
             awaitChecked(next);
-            assertThat(Pipeline.counts(query, "crimes", "type")).isEqualTo(Map.of("HOMICIDE", 1L, "THEFT", 1L));
+            assertThat(Pipeline.counts(next, "crimes", "type")).isEqualTo(Map.of("HOMICIDE", 1L, "THEFT", 1L));
 
             // A correction may be reverted later.
             pipeline.send(file(battery));
             awaitChecked(next);
-            assertThat(Pipeline.counts(query, "crimes", "type")).isEqualTo(Map.of("BATTERY", 1L, "THEFT", 1L));
+            assertThat(Pipeline.counts(next, "crimes", "type")).isEqualTo(Map.of("BATTERY", 1L, "THEFT", 1L));
             assertThat(next.process().terminate(Duration.ofSeconds(30))).isEqualTo(143);
         }
     }

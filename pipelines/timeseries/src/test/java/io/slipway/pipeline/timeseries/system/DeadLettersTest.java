@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.pipeline.timeseries.sample.CrimeGenerator;
 import io.slipway.pipeline.timeseries.testing.HttpJson;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
@@ -44,12 +45,9 @@ class DeadLettersTest {
         Path file = Files.write(
                 folder.resolve("crimes.csv"),
                 new CrimeGenerator(new CrimeGenerator.Plan(300, 5, LocalDate.of(2025, 10, 17), 2, 12)).lines());
-        try (Pipeline pipeline = new Pipeline(
-                        folder, "letters", kafka, servers.cassandra().address())
-                .with("KAFKA_PARTITIONS", "2")
-                .withTables()) {
-            ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
-            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
+        try (Pipeline pipeline =
+                new Pipeline(folder, "letters", kafka, servers.cassandra().address()).with("KAFKA_PARTITIONS", "2")) {
+            ProgramProcess sink = pipeline.start().awaitReady();
             List<byte[]> poison = poison();
             produce(kafka, pipeline.topic(), poison);
 
@@ -61,7 +59,7 @@ class DeadLettersTest {
             assertThat(sent.path("rowsDeadLettered").asInt()).isEqualTo(12);
             assertThat(sink.status().path("deadLettered").asInt()).isEqualTo(poison.size());
             assertThat(sink.status().path("pointsStored").asInt()).isEqualTo(300);
-            assertThat(Pipeline.counts(query, "crimes", "id")).hasSize(300);
+            assertThat(Pipeline.counts(sink, "crimes", "id")).hasSize(300);
             assertThat(sent.path("lastDeadLetter").asText()).startsWith("crimes.csv:");
             JsonNode shown = sink.http().get("/dead-letters?last=5").path("deadLetters");
             assertThat(shown).hasSize(5).allSatisfy(letter -> {
@@ -86,7 +84,9 @@ class DeadLettersTest {
         }
     }
 
+    /** With the three programs that an installed package 0.4.0 starts. */
     @Test
+    @LongTest(guards = "timeseries")
     void lettersAreAProblemUntilTheyAreReplayedOrDismissed(Servers servers) {
         String kafka = servers.kafka().address();
         String mapping = "--time at --time-format epoch-ms --tags city --metric orders --value ";
@@ -95,9 +95,9 @@ class DeadLettersTest {
                 .with("MAPPING", mapping + "total")
                 .with("KAFKA_PARTITIONS", "1")
                 .with("MAX_LAG_SECONDS", "1")) {
-            ProgramProcess schema = pipeline.start("SchemaProgram").awaitHealthy();
+            ProgramProcess schema = pipeline.start("SchemaProgram").awaitReady();
             ProgramProcess query = pipeline.start("QueryProgram");
-            try (ProgramProcess first = pipeline.start("SinkProgram").awaitHealthy()) {
+            try (ProgramProcess first = pipeline.start("SinkProgram").awaitReady()) {
                 produce(kafka, pipeline.topic(), renamedOrders());
                 Pipeline.awaitCaughtUp(first);
                 assertThat(first.status().path("pointsInFuture").asInt()).isEqualTo(1);
@@ -114,7 +114,7 @@ class DeadLettersTest {
 
             ProgramProcess sink = pipeline.with("MAPPING", mapping + "amount")
                     .start("SinkProgram")
-                    .awaitHealthy();
+                    .awaitReady();
             Pipeline.awaitCaughtUp(sink);
             replayAndDismiss(sink.http());
 

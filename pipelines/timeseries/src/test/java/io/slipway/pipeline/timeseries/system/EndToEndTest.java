@@ -34,27 +34,24 @@ class EndToEndTest {
 
     @Test
     void returnsEveryRowOnceEvenIfItWasSentSeveralTimes(Servers servers) throws IOException {
-        try (Pipeline pipeline =
-                pipeline("rows", servers).with("KAFKA_PARTITIONS", "1").withTables()) {
-            ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
-            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
+        try (Pipeline pipeline = pipeline("rows", servers).with("KAFKA_PARTITIONS", "1")) {
+            ProgramProcess server = pipeline.start().awaitReady();
             Map<String, ChicagoFile.Crime> expected =
                     ChicagoFile.read(Files.readAllLines(Path.of("sample/crimes-1000.csv")));
 
             JsonNode sent = pipeline.send("sample");
-            Pipeline.awaitCaughtUp(sink);
+            Pipeline.awaitCaughtUp(server);
 
             assertThat(sent.path("rowsSent").asInt()).isEqualTo(1000);
-            assertThat(sink.status().path("partitions")).hasSize(1);
-            assertThat(answered(query)).isEqualTo(expected);
+            assertThat(server.status().path("partitions")).hasSize(1);
+            assertThat(answered(server)).isEqualTo(expected);
 
             pipeline.send("sample");
-            Pipeline.awaitCaughtUp(sink);
+            Pipeline.awaitCaughtUp(server);
 
-            assertThat(sink.status().path("messagesRead").asInt()).isEqualTo(2000);
-            assertThat(answered(query)).isEqualTo(expected);
-            assertThat(sink.process().terminate(Duration.ofSeconds(30))).isEqualTo(143);
-            assertThat(query.process().terminate(Duration.ofSeconds(30))).isEqualTo(143);
+            assertThat(server.status().path("messagesRead").asInt()).isEqualTo(2000);
+            assertThat(answered(server)).isEqualTo(expected);
+            assertThat(server.process().terminate(Duration.ofSeconds(30))).isEqualTo(143);
         }
     }
 
@@ -62,14 +59,13 @@ class EndToEndTest {
     void losesAndDuplicatesNothingWhenASinkIsKilled(Servers servers) throws IOException {
         List<String> lines = new CrimeGenerator(new CrimeGenerator.Plan(15_000, 3, DAY, 75, 0)).lines();
         Path file = Files.write(folder.resolve("crimes.csv"), lines);
-        try (Pipeline pipeline = pipeline("crash", servers).withTables()) {
-            ProgramProcess query = pipeline.start("QueryProgram");
+        try (Pipeline pipeline = pipeline("crash", servers)) {
             pipeline.send(file.toString());
             // Few points at a time, so that it is far from the end when it is killed.
             ProgramProcess killed = pipeline.with("BATCH_ROWS", "5")
                     .with("MAX_IN_FLIGHT", "4")
-                    .start("SinkProgram")
-                    .awaitHealthy();
+                    .start()
+                    .awaitReady();
             var stored = new AtomicLong();
             killed.await("it is in the middle", Pipeline.LONG, () -> {
                 stored.set(killed.status().path("pointsStored").asLong());
@@ -78,15 +74,15 @@ class EndToEndTest {
             killed.process().kill();
             assertThat(stored.get()).as("killed during the load").isLessThan(15_000);
 
-            ProgramProcess sink = pipeline.with("BATCH_ROWS", "")
+            ProgramProcess server = pipeline.with("BATCH_ROWS", "")
                     .with("MAX_IN_FLIGHT", "")
-                    .start("SinkProgram")
-                    .awaitHealthy();
-            Pipeline.awaitCaughtUp(sink);
+                    .start()
+                    .awaitReady();
+            Pipeline.awaitCaughtUp(server);
 
-            assertThat(Pipeline.counts(query.awaitHealthy(), "crimes", "type")).isEqualTo(byType(lines));
-            assertThat(sink.status().path("partitions")).hasSize(4);
-            assertThat(sink.status().path("deadLettered").asInt()).isZero();
+            assertThat(Pipeline.counts(server, "crimes", "type")).isEqualTo(byType(lines));
+            assertThat(server.status().path("partitions")).hasSize(4);
+            assertThat(server.status().path("deadLettered").asInt()).isZero();
         }
     }
 
@@ -95,15 +91,14 @@ class EndToEndTest {
     void twoSinksShareThePartitionsAndOneContinuesAlone(Servers servers) throws IOException {
         List<String> lines = new CrimeGenerator(new CrimeGenerator.Plan(20_000, 4, DAY, 100, 0)).lines();
         Path file = Files.write(folder.resolve("crimes.csv"), lines);
-        try (Pipeline pipeline = pipeline("two", servers).withTables()) {
-            ProgramProcess query = pipeline.start("QueryProgram");
-            ProgramProcess first = pipeline.start("SinkProgram").awaitHealthy();
-            ProgramProcess second = pipeline.start("SinkProgram").awaitHealthy();
-            for (ProgramProcess sink : List.of(first, second)) {
-                sink.await(
+        try (Pipeline pipeline = pipeline("two", servers)) {
+            ProgramProcess first = pipeline.start().awaitReady();
+            ProgramProcess second = pipeline.start().awaitReady();
+            for (ProgramProcess server : List.of(first, second)) {
+                server.await(
                         "it has half of the partitions",
                         Pipeline.LONG,
-                        () -> sink.status().path("partitions").size() == 2);
+                        () -> server.status().path("partitions").size() == 2);
             }
             pipeline.with("RATE", "4000");
             ProgramProcess source = pipeline.with("SOURCE", file.toString()).start("SourceProgram");
@@ -111,6 +106,8 @@ class EndToEndTest {
                     "it works",
                     Pipeline.LONG,
                     () -> first.status().path("pointsStored").asInt() > 500);
+            assertThat(first.status().path("keeper").asBoolean()).isTrue();
+            assertThat(second.status().path("keeper").asBoolean()).isFalse();
             assertThat(first.process().terminate(Duration.ofSeconds(30))).isEqualTo(143);
             source.await(
                     "all is sent",
@@ -119,7 +116,11 @@ class EndToEndTest {
             Pipeline.awaitCaughtUp(second);
 
             assertThat(second.status().path("partitions")).hasSize(4);
-            assertThat(Pipeline.counts(query.awaitHealthy(), "crimes", "type")).isEqualTo(byType(lines));
+            second.await(
+                    "it is the keeper",
+                    Pipeline.LONG,
+                    () -> second.status().path("keeper").asBoolean());
+            assertThat(Pipeline.counts(second, "crimes", "type")).isEqualTo(byType(lines));
         }
     }
 
@@ -135,18 +136,17 @@ class EndToEndTest {
                             i, i % 4 == 0 ? "PushEvent" : "ForkEvent", i % 3, i % 24));
         }
         Path file = Files.writeString(folder.resolve("events.json"), events.append("]"));
-        try (Pipeline pipeline = pipeline("github", servers).withTables()) {
-            ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
-            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
+        try (Pipeline pipeline = pipeline("github", servers)) {
+            ProgramProcess server = pipeline.start().awaitReady();
             pipeline.send(file.toString());
-            Pipeline.awaitCaughtUp(sink);
+            Pipeline.awaitCaughtUp(server);
 
-            assertThat(Pipeline.counts(query, "github.events", "type"))
+            assertThat(Pipeline.counts(server, "github.events", "type"))
                     .isEqualTo(Map.of("PushEvent", 10L, "ForkEvent", 30L));
-            assertThat(Pipeline.counts(query, "github.events", "id")).hasSize(40);
-            assertThat(query.http().get("/api/v1/metricnames").path("results").toString())
+            assertThat(Pipeline.counts(server, "github.events", "id")).hasSize(40);
+            assertThat(server.http().get("/api/v1/metricnames").path("results").toString())
                     .isEqualTo("[\"github.events\"]");
-            assertThat(query.http().get("/api/v1/tagnames").path("results").toString())
+            assertThat(server.http().get("/api/v1/tagnames").path("results").toString())
                     .isEqualTo("[\"actor\",\"id\",\"repo\",\"type\"]");
         }
     }

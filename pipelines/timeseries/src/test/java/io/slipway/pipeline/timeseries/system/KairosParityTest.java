@@ -38,12 +38,11 @@ class KairosParityTest {
     @Test
     void returnsTheSameResultsAsKairos(Servers servers) throws IOException {
         String cassandra = servers.cassandra().address();
-        try (Pipeline pipeline = new Pipeline(folder, "parity", servers.kafka().address(), cassandra).withTables();
+        try (Pipeline pipeline = new Pipeline(folder, "parity", servers.kafka().address(), cassandra);
                 var kairos = new KairosServer(folder.resolve("kairos"), cassandra).start()) {
-            ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
-            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
+            ProgramProcess query = pipeline.start().awaitReady();
             pipeline.send("sample");
-            Pipeline.awaitCaughtUp(sink);
+            Pipeline.awaitCaughtUp(query);
             var theirs = new HttpJson(kairos.url());
             theirs.post("/api/v1/datapoints", crimes());
             for (HttpJson either : List.of(query.http(), theirs)) {

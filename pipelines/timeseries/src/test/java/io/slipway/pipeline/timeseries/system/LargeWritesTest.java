@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.net.URI;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The program has the package's default heap. */
 @ExtendWith(Servers.Extension.class)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
+@LongTest(guards = "timeseries")
 class LargeWritesTest {
     private static final long START_MS = 1_700_000_000_000L;
     private static final int LINES = 600_000;
@@ -74,8 +76,8 @@ class LargeWritesTest {
         String json = "{\"datapoints\":[" + joined(PAIRS, ",", i -> "[" + (START_MS + i) + ",1.5]")
                 + "],\"name\":\"bulk\",\"tags\":{\"site\":\"c\"}}";
         try (Pipeline pipeline =
-                new Pipeline(folder, "large", "", servers.cassandra().address()).withTables()) {
-            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
+                new Pipeline(folder, "large", "", servers.cassandra().address())) {
+            ProgramProcess query = pipeline.start().awaitReady();
             List<CompletableFuture<Integer>> writes = List.of(
                     post(query, "/write?precision=ms", lines("a")),
                     post(query, "/write?precision=ms", lines("b")),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
 import io.slipway.pipeline.timeseries.testing.PrometheusServer;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(Servers.Extension.class)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
+@LongTest(guards = "timeseries")
 class OwnDataTest {
     private static final int ROWS = 4000;
     private static final Instant START =
@@ -92,12 +94,12 @@ class OwnDataTest {
     void loadsQueriesExportsAndExpires(Servers servers) throws Exception {
         String kafka = servers.kafka().address();
         try (Pipeline pipeline =
-                new Pipeline(folder, "owndata", kafka, servers.cassandra().address()).withTables()) {
-            ProgramProcess query = pipeline.start("QueryProgram").awaitHealthy();
-            ProgramProcess sink = pipeline.with(
+                new Pipeline(folder, "owndata", kafka, servers.cassandra().address())) {
+            ProgramProcess query = pipeline.with(
                             "MAPPING",
                             "--time at --time-format epoch-s --value celsius --tags place.city --metric topic")
-                    .start("SinkProgram");
+                    .start()
+                    .awaitReady();
             String root = query.http().root();
             try (var prometheus = new PrometheusServer(folder.resolve("prometheus"), root + "/api/v1/write")) {
                 load(query, "power.csv", csv());
@@ -127,7 +129,7 @@ class OwnDataTest {
                                         "histogram_quantile(0.5, prometheus_http_response_size_bytes_bucket)")
                                 .contains("handler=\"/metrics\""));
             }
-            storesATopic(kafka, pipeline.topic(), sink.awaitHealthy());
+            storesATopic(kafka, pipeline.topic(), query);
             assertThat(exported(query, "topic")).isEqualTo(1000);
             assertThat(exported(query, "power")).isEqualTo(ROWS);
             assertThat(exported(query, "weather")).isEqualTo(1000);
@@ -138,9 +140,19 @@ class OwnDataTest {
 
     /** Old points are replaced by a point for each day and site, or removed; other metrics stay. */
     private static void expires(Pipeline pipeline, ProgramProcess query) throws Exception {
-        ProgramProcess schema =
-                pipeline.with("RETENTION", "power=30d/1d,weather=30d").start("SchemaProgram");
-        schema.process().awaitOutput("points beyond their retention were removed", Pipeline.LONG);
+        assertThat(query.http().get("/storage").path("spreadLog").asBoolean()).isTrue();
+        ProgramProcess successor =
+                pipeline.with("RETENTION", "power=30d/1d,weather=30d").start().awaitReady();
+        assertThat(successor.status().path("keeper").asBoolean())
+                .as("while the first has the lease")
+                .isFalse();
+        assertThat(Pipeline.counts(successor, "weather", "place.city")).isNotEmpty();
+        query.close();
+        successor.process().awaitOutput("points beyond their retention were removed", Pipeline.LONG);
+        expired(successor);
+    }
+
+    private static void expired(ProgramProcess query) throws Exception {
         query.await(
                 "old points are gone",
                 Pipeline.LONG,

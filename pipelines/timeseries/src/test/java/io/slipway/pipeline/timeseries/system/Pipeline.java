@@ -1,10 +1,10 @@
 package io.slipway.pipeline.timeseries.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slipway.pipeline.timeseries.cassandra.Keyspace;
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.pipeline.timeseries.storage.cassandra.Keyspace;
+import io.slipway.pipeline.timeseries.storage.cassandra.Migrator;
+import io.slipway.pipeline.timeseries.storage.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,13 +45,17 @@ final class Pipeline implements AutoCloseable {
         return name;
     }
 
+    ProgramProcess start() {
+        return start("TimeseriesProgram");
+    }
+
     ProgramProcess start(String program) {
         ProgramProcess process = ProgramProcess.start(folder, program, settings);
         started.push(process);
         return process;
     }
 
-    /** Creates the tables in this process, for tests that need nothing else of schema. */
+    /** Creates the tables in this process, for tests that need them before a program starts. */
     Pipeline withTables() {
         try (Keyspace keyspace = Keyspace.open(address())) {
             Objects.requireNonNull(
@@ -60,17 +64,10 @@ final class Pipeline implements AutoCloseable {
         return this;
     }
 
-    /** Starts schema and waits until the tables exist. */
+    /** Starts it once. */
     Pipeline migrated() {
-        startSchema().close();
+        start().awaitReady().close();
         return this;
-    }
-
-    /** Starts schema and waits for its migration, during which it can be healthy already. */
-    ProgramProcess startSchema() {
-        ProgramProcess schema = start("SchemaProgram");
-        schema.await("it has migrated", LONG, () -> schema.status().path("done").asBoolean());
-        return schema;
     }
 
     StoreAddress address() {

@@ -2,10 +2,11 @@ package io.slipway.pipeline.timeseries.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.cassandra.WatchTables;
+import io.slipway.pipeline.timeseries.storage.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.storage.cassandra.WatchTables;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.nio.file.Path;
@@ -20,13 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Servers.Extension.class)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
+@LongTest(guards = "timeseries")
 class RestoredKeyspaceTest {
     private static final String NAME = "restored";
     private static final String LATEST = "latest:restored:restored";
 
     /** Returns how many messages a new sink reads. */
     private static long consume(Pipeline pipeline) {
-        try (ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy()) {
+        try (ProgramProcess sink = pipeline.start().awaitReady()) {
             sink.process().awaitOutput("reading partitions [0", Pipeline.LONG);
             pipeline.send(
                     Checkout.path("pipelines/timeseries/sample/crimes-1000.csv").toString());

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.slipway.pipeline.timeseries.cassandra.Keyspace;
-import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.chunks.Upkeep;
+import io.slipway.pipeline.timeseries.storage.cassandra.Keyspace;
+import io.slipway.pipeline.timeseries.storage.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.storage.compaction.Upkeep;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
 import io.slipway.testing.Await;
 import io.slipway.testing.LongTest;
@@ -44,7 +44,7 @@ class SavedKeyspaceTest {
     @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0-shared", "0.4.0-rows", "0.4.0-converting"})
     void migratesItAndAnswersAsTheReleaseDid(String release, Servers servers, @TempDir Path folder) throws IOException {
         try (Pipeline pipeline = load(release, "saved_" + release.replaceAll("\\W", ""), servers, folder)) {
-            ProgramProcess query = pipeline.withTables().start("QueryProgram").awaitHealthy();
+            ProgramProcess query = pipeline.start().awaitReady();
             compare(query, release);
 
             try (Keyspace keyspace = Keyspace.open(pipeline.address());
@@ -62,8 +62,7 @@ class SavedKeyspaceTest {
 
     /** Each run gets one step further than the last. The definition of release 0.4.0 still asks for rows. */
     @Test
-    void queriesWaitUntilSchemaHasEndedAnInterruptedMigration(Servers servers, @TempDir Path folder)
-            throws IOException {
+    void aStartEndsAnInterruptedMigration(Servers servers, @TempDir Path folder) throws IOException {
         try (Pipeline pipeline = load("0.4.0-rows", "resumed", servers, folder).with("STORAGE", "rows");
                 Keyspace keyspace = Keyspace.open(pipeline.address());
                 PointStore store = PointStore.toConvert(keyspace)) {
@@ -79,14 +78,12 @@ class SavedKeyspaceTest {
             }
             assertThat(steps).hasSizeGreaterThan(40);
 
-            ProgramProcess query = pipeline.start("QueryProgram");
-            awaitWaiting(query);
-            ProgramProcess schema = pipeline.startSchema();
+            ProgramProcess server = pipeline.start().awaitReady();
 
-            assertThat(schema.process().output()).containsPattern("resumed is being migrated .* buckets are verified");
-            assertThat(schema.http().get("/storage").path("sharedLog").asBoolean())
+            assertThat(server.process().output()).containsPattern("resumed is being migrated .* buckets are verified");
+            assertThat(server.http().get("/storage").path("sharedLog").asBoolean())
                     .isTrue();
-            compare(query.awaitHealthy(), "0.4.0-rows");
+            compare(server, "0.4.0-rows");
         }
     }
 
@@ -98,7 +95,7 @@ class SavedKeyspaceTest {
                 "restored",
                 servers.kafka().address(),
                 servers.cassandra().address())) {
-            ProgramProcess before = pipeline.withTables().start("QueryProgram").awaitHealthy();
+            ProgramProcess before = pipeline.start().awaitReady();
 
             SavedKeyspace.load("0.2.0", "restored", servers);
 

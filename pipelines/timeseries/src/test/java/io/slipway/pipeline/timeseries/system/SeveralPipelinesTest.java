@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.pipeline.timeseries.cassandra.Keyspace;
-import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.serving.ProgramStatus;
-import io.slipway.pipeline.timeseries.serving.Response;
-import io.slipway.pipeline.timeseries.serving.WebServer;
+import io.slipway.pipeline.timeseries.http.ProgramStatus;
+import io.slipway.pipeline.timeseries.http.Response;
+import io.slipway.pipeline.timeseries.http.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.pipeline.timeseries.storage.cassandra.Keyspace;
+import io.slipway.pipeline.timeseries.storage.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.storage.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.LongTest;
@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(Servers.Extension.class)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
+@LongTest(guards = "timeseries")
 class SeveralPipelinesTest {
     private static final String GIVEN_KEYSPACE = "group";
     private static final String DEFAULTS = "group,keyspace";
@@ -84,10 +85,10 @@ class SeveralPipelinesTest {
 
     /** Returns the keyspace and the warnings. */
     private static String expireAll(Pipeline pipeline) {
-        try (ProgramProcess schema = pipeline.with("RETENTION", "*=7d").start("SchemaProgram")) {
-            schema.process().awaitOutput("points beyond their retention were removed", Pipeline.LONG);
-            return schema.status().path("keyspace").asText() + " "
-                    + schema.http()
+        try (ProgramProcess server = pipeline.with("RETENTION", "*=7d").start()) {
+            server.process().awaitOutput("points beyond their retention were removed", Pipeline.LONG);
+            return server.awaitReady().status().path("keyspace").asText() + " "
+                    + server.http()
                             .get("/questions/show-warnings")
                             .path("reason")
                             .asText();
@@ -96,7 +97,7 @@ class SeveralPipelinesTest {
 
     /** Returns the consumer group. */
     private static String consume(Pipeline pipeline) {
-        try (ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy()) {
+        try (ProgramProcess sink = pipeline.start().awaitReady()) {
             Pipeline.awaitCaughtUp(sink);
             return sink.status().path("group").asText();
         }
@@ -128,9 +129,9 @@ class SeveralPipelinesTest {
         installFirst("kept");
         try (Pipeline again = install("/first", "timeseries-points", GIVEN_KEYSPACE)) {
             again.with("SLIPWAY_INSTALLATION", "second").with("RETENTION", "*=7d");
-            try (ProgramProcess schema = again.start("SchemaProgram")) {
-                assertThat(schema.process().exitCode(Pipeline.LONG)).isEqualTo(2);
-                assertThat(schema.process().output())
+            try (ProgramProcess server = again.start()) {
+                assertThat(server.process().exitCode(Pipeline.LONG)).isEqualTo(2);
+                assertThat(server.process().output())
                         .containsPattern("would delete [0-9,]+ points of .*meter")
                         .contains("update timeseries --app-id /first --yes --set 'retention.rules='");
             }
@@ -161,25 +162,25 @@ class SeveralPipelinesTest {
                     .add(old.port());
             apps.put("/first", running);
 
-            ProgramProcess schema = second.start("SchemaProgram").awaitHealthy();
+            ProgramProcess server = second.start().awaitHealthy();
 
-            assertThat(schema.http().get("/questions/show-warnings").toString())
+            assertThat(server.http().get("/questions/show-warnings").toString())
                     .contains(
                             "cannot be migrated yet: a task of /first/sink runs Slipway 0.2.0", "app stop /first/sink");
+            assertThat(server.http().get("/ready").path("ready").asBoolean()).isFalse();
             assertThatThrownBy(() -> PointStore.open(second.address())).hasMessageContaining("is not migrated yet");
 
             apps.put("/first", stopped);
-            schema.await(
+            server.await(
                     "it is done",
                     Pipeline.LONG,
-                    () -> schema.status().path("done").asBoolean());
+                    () -> server.status().path("done").asBoolean());
             assertThat(keyspace.tables()).doesNotContain("points");
-            assertThat(schema.http().get("/questions/show-warnings").toString()).doesNotContain("migrated");
+            assertThat(server.http().get("/questions/show-warnings").toString()).doesNotContain("migrated");
         }
     }
 
     @Test
-    @LongTest(guards = "timeseries")
     void retentionSparesHiddenAndRemovedInstallations() throws IOException {
         installFirst("hidden");
         Object first = apps.remove("/first");
@@ -194,7 +195,6 @@ class SeveralPipelinesTest {
     }
 
     @Test
-    @LongTest(guards = "timeseries")
     void aNewInstallationHasItsOwnKeyspaceAndGroupAlsoOnTheTopicOfAnother() throws IOException {
         installFirst("beside");
         install("/first", "timeseries-points", GIVEN_KEYSPACE).withTables().close();
@@ -202,13 +202,10 @@ class SeveralPipelinesTest {
             second.migrated().send(CRIMES);
             assertThat(consume(second)).isEqualTo("timeseries-sink-timeseries_new_one");
             try (Pipeline third = install("/third", "fresh", DEFAULTS)) {
-                consume(third.migrated());
-                assertThat(
-                                Pipeline.counts(third.start("QueryProgram").awaitHealthy(), "crimes", "type")
-                                        .values()
-                                        .stream()
-                                        .mapToLong(count -> count)
-                                        .sum())
+                consume(third);
+                assertThat(Pipeline.counts(third.start().awaitReady(), "crimes", "type").values().stream()
+                                .mapToLong(count -> count)
+                                .sum())
                         .isEqualTo(1000);
             }
             apps.remove("/third");
@@ -221,18 +218,17 @@ class SeveralPipelinesTest {
     }
 
     @Test
-    @LongTest(guards = "timeseries")
     void aRecordedInstallationFindsItsKeyspaceAndGroupAfterAnUninstall() throws IOException {
         installFirst("returning");
         try (Pipeline before = install("/again", "sensors", GIVEN_KEYSPACE)) {
-            assertThat(consume(before.migrated())).isEqualTo("timeseries-sink");
+            assertThat(consume(before)).isEqualTo("timeseries-sink");
         }
         try (Pipeline again = install("/again", "sensors", DEFAULTS)) {
             assertThat(expireAll(again)).startsWith("returning ").contains("also-for=/first\"");
             assertThat(consume(again)).isEqualTo("timeseries-sink");
         }
         try (Pipeline recorded = install("/first", "changed", DEFAULTS)) {
-            assertThat(Pipeline.counts(recorded.migrated().start("QueryProgram").awaitHealthy(), "orders", "shop"))
+            assertThat(Pipeline.counts(recorded.start().awaitReady(), "orders", "shop"))
                     .isEqualTo(Map.of("a", 1L, "b", 1L));
         }
     }

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,22 +32,18 @@ class StoreOutageTest {
         try (var cassandra = new CassandraServer(folder.resolve("cassandra"), 256);
                 Pipeline pipeline =
                         new Pipeline(folder, "outage", servers.kafka().address(), cassandra.address())) {
-            ProgramProcess sink = pipeline.start("SinkProgram");
-            ProgramProcess query = pipeline.start("QueryProgram");
-            ProgramProcess schema = pipeline.start("SchemaProgram");
+            ProgramProcess server = pipeline.start();
             pipeline.with("RATE", "2500").with("SOURCE", file.toString());
             ProgramProcess source = pipeline.start("SourceProgram");
-            for (ProgramProcess waiting : List.of(sink, query, schema)) {
-                waiting.await(
-                        "it says that it waits",
-                        Pipeline.LONG,
-                        () -> waiting.http()
-                                .get("/health")
-                                .path("reason")
-                                .asText()
-                                .contains("cannot connect to Cassandra at " + cassandra.address()));
-            }
-            assertThat(query.http()
+            server.await(
+                    "it says that it waits",
+                    Pipeline.LONG,
+                    () -> server.http()
+                            .get("/health")
+                            .path("reason")
+                            .asText()
+                            .contains("cannot connect to Cassandra at " + cassandra.address()));
+            assertThat(server.http()
                             .get("/api/v1/metricnames")
                             .path("errors")
                             .path(0)
@@ -56,29 +51,29 @@ class StoreOutageTest {
                     .contains("cannot connect to Cassandra");
 
             cassandra.start();
-            sink.await(
+            server.await(
                     "some rows are stored",
                     Pipeline.LONG,
-                    () -> sink.status().path("pointsStored").asInt() > 500);
+                    () -> server.status().path("pointsStored").asInt() > 500);
             cassandra.kill();
-            sink.await(
+            server.await(
                     "it retries",
                     Pipeline.LONG,
-                    () -> sink.status().path("retries").asInt() > 0);
-            assertThat(sink.http().get("/health").path("healthy").asBoolean()).isTrue();
-            assertThat(sink.status().path("lastError").asText()).isNotEmpty();
+                    () -> server.status().path("retries").asInt() > 0);
+            assertThat(server.http().get("/health").path("healthy").asBoolean()).isTrue();
+            assertThat(server.status().path("lastError").asText()).isNotEmpty();
             cassandra.start();
             source.await(
                     "everything is sent",
                     Pipeline.LONG,
                     () -> source.status().path("done").asBoolean());
-            Pipeline.awaitCaughtUp(sink);
+            Pipeline.awaitCaughtUp(server);
 
-            Map<String, Long> counts = Pipeline.counts(query, "crimes", "type");
+            Map<String, Long> counts = Pipeline.counts(server, "crimes", "type");
             assertThat(counts.values().stream().mapToLong(Long::longValue).sum())
                     .isEqualTo(40_000);
-            assertThat(sink.status().path("deadLettered").asInt()).isZero();
-            assertThat(sink.status().path("lastError").isNull()).isTrue();
+            assertThat(server.status().path("deadLettered").asInt()).isZero();
+            assertThat(server.status().path("lastError").isNull()).isTrue();
         }
     }
 }

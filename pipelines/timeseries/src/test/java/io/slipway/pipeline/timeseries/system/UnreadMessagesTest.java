@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Messages that a sink never gets. */
 @ExtendWith(Servers.Extension.class)
 @SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
+@LongTest(guards = "timeseries")
 class UnreadMessagesTest {
     @TempDir
     private Path folder;
@@ -32,8 +34,7 @@ class UnreadMessagesTest {
                         name,
                         servers.kafka().address(),
                         servers.cassandra().address())
-                .with("KAFKA_PARTITIONS", "1")
-                .withTables();
+                .with("KAFKA_PARTITIONS", "1");
     }
 
     private static KafkaProducer<String, String> producer(Map<String, Object> settings) {
@@ -54,8 +55,7 @@ class UnreadMessagesTest {
         try (Pipeline pipeline = pipeline(servers, "aborted");
                 var producer =
                         producer(Map.of("bootstrap.servers", servers.kafka().address(), "transactional.id", "t"))) {
-            ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy();
-            ProgramProcess query = pipeline.start("QueryProgram");
+            ProgramProcess sink = pipeline.start().awaitReady();
             producer.initTransactions();
             producer.beginTransaction();
             send(producer, pipeline, "committed", 3);
@@ -66,7 +66,7 @@ class UnreadMessagesTest {
 
             Pipeline.awaitCaughtUp(sink);
 
-            assertThat(Pipeline.counts(query.awaitHealthy(), "m", "fate")).isEqualTo(Map.of("committed", 3L));
+            assertThat(Pipeline.counts(sink, "m", "fate")).isEqualTo(Map.of("committed", 3L));
         }
     }
 
@@ -77,7 +77,7 @@ class UnreadMessagesTest {
                 var producer = producer(kafka);
                 Admin admin = Admin.create(kafka)) {
             var partition = new TopicPartition(pipeline.topic(), 0);
-            try (ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy()) {
+            try (ProgramProcess sink = pipeline.start().awaitReady()) {
                 send(producer, pipeline, "read", 2);
                 Pipeline.awaitCaughtUp(sink);
             }
@@ -103,7 +103,7 @@ class UnreadMessagesTest {
     }
 
     private static List<String> lettersAfterReadingOne(Pipeline pipeline) {
-        try (ProgramProcess sink = pipeline.start("SinkProgram").awaitHealthy()) {
+        try (ProgramProcess sink = pipeline.start().awaitReady()) {
             Pipeline.awaitCaughtUp(sink);
             assertThat(sink.status().path("pointsStored").asInt()).isOne();
             JsonNode open = sink.http().get("/dead-letters/open");

@@ -54,6 +54,7 @@ public final class CassandraServer implements AutoCloseable {
     private final int storagePort = Ports.free();
     private final int heapMb;
     private final List<String> options = new ArrayList<>(JDK_FLAGS);
+    private int seedPort = storagePort;
     private @Nullable ChildProcess process;
 
     public CassandraServer(Path folder, int heapMb) {
@@ -64,6 +65,12 @@ public final class CassandraServer implements AutoCloseable {
     /** Serves JMX on loopback from the next start on. */
     public CassandraServer withJmx(int jmxPort) {
         options.add("-Dcassandra.jmx.local.port=" + jmxPort);
+        return this;
+    }
+
+    /** Joins the ring of another node at its first start. */
+    public CassandraServer joining(CassandraServer seed) {
+        seedPort = seed.storagePort;
         return this;
     }
 
@@ -151,7 +158,7 @@ public final class CassandraServer implements AutoCloseable {
                 "endpoint_snitch: SimpleSnitch",
                 "seed_provider:",
                 "  - class_name: org.apache.cassandra.locator.SimpleSeedProvider",
-                "    parameters: [ { seeds: \"127.0.0.1:" + storagePort + "\" } ]",
+                "    parameters: [ { seeds: \"127.0.0.1:" + seedPort + "\" } ]",
                 "listen_address: 127.0.0.1",
                 "rpc_address: 127.0.0.1",
                 "storage_port: " + storagePort,

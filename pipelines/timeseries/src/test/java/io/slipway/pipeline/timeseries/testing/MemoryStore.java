@@ -1,19 +1,20 @@
 package io.slipway.pipeline.timeseries.testing;
 
-import io.slipway.pipeline.timeseries.chunks.ChunkStorage;
-import io.slipway.pipeline.timeseries.chunks.ChunkTables;
-import io.slipway.pipeline.timeseries.chunks.StorageFormat;
-import io.slipway.pipeline.timeseries.chunks.Upkeep;
-import io.slipway.pipeline.timeseries.core.Layout;
-import io.slipway.pipeline.timeseries.core.Layouts;
-import io.slipway.pipeline.timeseries.core.Point;
-import io.slipway.pipeline.timeseries.core.Series;
-import io.slipway.pipeline.timeseries.core.Storage;
-import io.slipway.pipeline.timeseries.core.Store;
-import io.slipway.pipeline.timeseries.core.StoredPoint;
-import io.slipway.pipeline.timeseries.core.Tags;
-import io.slipway.pipeline.timeseries.core.Track;
-import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.model.Layout;
+import io.slipway.pipeline.timeseries.model.Layouts;
+import io.slipway.pipeline.timeseries.model.Point;
+import io.slipway.pipeline.timeseries.model.Samples;
+import io.slipway.pipeline.timeseries.model.Series;
+import io.slipway.pipeline.timeseries.model.Storage;
+import io.slipway.pipeline.timeseries.model.Store;
+import io.slipway.pipeline.timeseries.model.StoredPoint;
+import io.slipway.pipeline.timeseries.model.Tags;
+import io.slipway.pipeline.timeseries.model.Track;
+import io.slipway.pipeline.timeseries.model.Value;
+import io.slipway.pipeline.timeseries.storage.ChunkStorage;
+import io.slipway.pipeline.timeseries.storage.compaction.Upkeep;
+import io.slipway.pipeline.timeseries.storage.tables.ChunkTables;
+import io.slipway.pipeline.timeseries.storage.tables.StorageFormat;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -76,6 +77,21 @@ public final class MemoryStore implements Store {
         });
         points.forEach(point -> Tags.forEachName(point.detail(), tagNames::add));
         return storage.write(Track.group(points, Track::pointsOf));
+    }
+
+    @Override
+    public synchronized CompletionStage<Void> writeSamples(Map<Track, Samples> tracks) {
+        tracks.forEach((track, samples) -> {
+            for (int i = 0; i < samples.size(); i++) {
+                if (i == 0 || !samples.series(i).equals(samples.series(i - 1))) {
+                    samples.series(i).tags().forEach((name, value) -> {
+                        tagNames.add(name);
+                        tagValues.add(value);
+                    });
+                }
+            }
+        });
+        return storage.writeSamples(tracks);
     }
 
     @Override

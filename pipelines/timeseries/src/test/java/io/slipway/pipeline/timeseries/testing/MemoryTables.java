@@ -1,12 +1,12 @@
 package io.slipway.pipeline.timeseries.testing;
 
-import io.slipway.pipeline.timeseries.chunks.ChunkTables;
-import io.slipway.pipeline.timeseries.chunks.Manifest;
-import io.slipway.pipeline.timeseries.chunks.Segment;
-import io.slipway.pipeline.timeseries.chunks.StorageFormat;
-import io.slipway.pipeline.timeseries.chunks.Versions;
-import io.slipway.pipeline.timeseries.core.Bucket;
-import io.slipway.pipeline.timeseries.core.Track;
+import io.slipway.pipeline.timeseries.model.Bucket;
+import io.slipway.pipeline.timeseries.model.Track;
+import io.slipway.pipeline.timeseries.storage.tables.ChunkTables;
+import io.slipway.pipeline.timeseries.storage.tables.Manifest;
+import io.slipway.pipeline.timeseries.storage.tables.Segment;
+import io.slipway.pipeline.timeseries.storage.tables.StorageFormat;
+import io.slipway.pipeline.timeseries.storage.tables.Versions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

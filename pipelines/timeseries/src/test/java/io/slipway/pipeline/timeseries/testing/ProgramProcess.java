@@ -63,6 +63,15 @@ public final class ProgramProcess implements AutoCloseable {
         return this;
     }
 
+    /** Waits until it serves its API, and has its topic. */
+    public ProgramProcess awaitReady() {
+        await(
+                "ready",
+                Duration.ofMinutes(3),
+                () -> http.get("/ready").path("ready").asBoolean());
+        return this;
+    }
+
     /** Waits for a condition. On a timeout, reports the program's output. */
     public void await(String what, Duration time, java.util.concurrent.Callable<Boolean> condition) {
         try {

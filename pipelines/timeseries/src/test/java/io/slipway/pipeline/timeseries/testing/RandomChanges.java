@@ -1,14 +1,14 @@
 package io.slipway.pipeline.timeseries.testing;
 
-import io.slipway.pipeline.timeseries.core.Bucket;
-import io.slipway.pipeline.timeseries.core.Deletion;
-import io.slipway.pipeline.timeseries.core.Selection;
-import io.slipway.pipeline.timeseries.core.Storage;
-import io.slipway.pipeline.timeseries.core.StoreException;
-import io.slipway.pipeline.timeseries.core.StoredPoint;
-import io.slipway.pipeline.timeseries.core.TagFilter;
-import io.slipway.pipeline.timeseries.core.Tags;
-import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.model.Bucket;
+import io.slipway.pipeline.timeseries.model.Deletion;
+import io.slipway.pipeline.timeseries.model.Selection;
+import io.slipway.pipeline.timeseries.model.Storage;
+import io.slipway.pipeline.timeseries.model.StoreException;
+import io.slipway.pipeline.timeseries.model.StoredPoint;
+import io.slipway.pipeline.timeseries.model.TagFilter;
+import io.slipway.pipeline.timeseries.model.Tags;
+import io.slipway.pipeline.timeseries.model.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.slipway.pipeline.timeseries.testing;
 
-import io.slipway.pipeline.timeseries.rollups.Group;
-import io.slipway.pipeline.timeseries.rollups.HotSpot;
-import io.slipway.pipeline.timeseries.rollups.RollupRun;
-import io.slipway.pipeline.timeseries.rollups.Rollups;
+import io.slipway.pipeline.timeseries.model.rollups.Group;
+import io.slipway.pipeline.timeseries.model.rollups.HotSpot;
+import io.slipway.pipeline.timeseries.model.rollups.RollupRun;
+import io.slipway.pipeline.timeseries.model.rollups.Rollups;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -17,7 +17,7 @@ final class BatchJob {
     /** Its id. */
     static final String ID = "demo-batch";
 
-    private static final String QUERY = "QueryProgram";
+    private static final String QUERY = "/query";
     private static final String DISCOVERY = "discovery";
 
     /** After the variable with the address of Cassandra is set. */
@@ -56,10 +56,10 @@ final class BatchJob {
      */
     static Json definition(List<App> pipeline, String program, Metric metric, boolean logsIn) {
         App query = pipeline.stream()
-                .filter(app -> app.json().get("cmd").text("").contains(QUERY))
+                .filter(app -> app.id().endsWith(QUERY))
                 .findFirst()
                 .orElseThrow(() -> new CommandException("none of the pipeline's apps "
-                        + pipeline.stream().map(App::id).toList() + " runs " + QUERY
+                        + pipeline.stream().map(App::id).toList() + " ends with " + QUERY
                         + ", so the demo cannot find its Cassandra."));
         String cmd = query.json().get("cmd").text("");
         String discovery = cmd.substring(0, Math.max(0, cmd.lastIndexOf(START)));

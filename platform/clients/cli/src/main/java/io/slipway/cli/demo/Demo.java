@@ -110,8 +110,7 @@ final class Demo {
     private static Endpoint query(Pipeline pipeline) {
         return pipeline.query()
                 .orElseThrow(() -> new CommandException(
-                        "the query program of the pipeline does not respond; 'slipway app list' shows the"
-                                + " state of its apps."));
+                        "the pipeline does not respond; 'slipway app list' shows the" + " state of its apps."));
     }
 
     /** Why rows of the file were rejected, and other remarks of the source. */

@@ -7,6 +7,7 @@ import io.slipway.client.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Queries the programs of the pipeline over HTTP. Each reports in its status which program it is. */
 final class Pipeline {
@@ -34,7 +35,7 @@ final class Pipeline {
     record Sinks(int programs, long stored, long deadLettered, boolean drained, long lag, long unchecked) {}
 
     Sinks sinks() {
-        List<Json> statuses = statuses("sink");
+        List<Json> statuses = statuses(status -> !status.get("pointsStored").isMissing());
         long lag = statuses.stream()
                 .mapToLong(status -> status.get("lag").number(-1))
                 .reduce(0, (a, b) -> a < 0 || b < 0 ? -1 : Math.max(a, b));
@@ -50,20 +51,21 @@ final class Pipeline {
 
     /** The status of the source; empty while it does not respond. */
     Optional<Json> source() {
-        return statuses("source").stream().findFirst();
-    }
-
-    /** The endpoint of the query program, with the chart; empty while it does not respond. */
-    Optional<Endpoint> query() {
-        return endpoints().stream()
-                .filter(endpoint -> program(endpoint).equals("query"))
+        return statuses(status -> status.get("program").text("").equals("source")).stream()
                 .findFirst();
     }
 
-    private List<Json> statuses(String program) {
+    /** The endpoint with the chart; empty while it does not respond. */
+    Optional<Endpoint> query() {
+        return endpoints().stream()
+                .filter(endpoint -> program(endpoint).matches("timeseries|query"))
+                .findFirst();
+    }
+
+    private List<Json> statuses(Predicate<Json> wanted) {
         return endpoints().stream()
                 .flatMap(endpoint -> endpoint.get("/status").stream())
-                .filter(status -> status.get("program").text("").equals(program))
+                .filter(wanted)
                 .toList();
     }
 

@@ -8,16 +8,17 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
- * The app that replays a file into the pipeline. It is a copy of the pipeline's sink app that runs the source program
- * instead, so it has the same class path and uses the same Kafka. Pure.
+ * The app that replays a file into the pipeline. It is a copy of the app that reads the topic, and runs the source
+ * program instead. So it has the same class path and uses the same Kafka. Pure.
  */
 final class SourceApp {
     /** Its id. */
     static final String ID = "/demo-source";
 
-    private static final String SINK = "SinkProgram";
+    private static final Pattern SINK = Pattern.compile("(Timeseries|Sink)Program");
     private static final String SOURCE = "SourceProgram";
 
     /** It mostly waits for Kafka, and has to fit on a machine with two CPUs next to the other apps. */
@@ -50,11 +51,12 @@ final class SourceApp {
     /** The app's definition. */
     static Json definition(List<App> pipeline, Replay replay) {
         App sink = pipeline.stream()
-                .filter(app -> app.json().get("cmd").toString().contains(SINK)
-                        || app.json().get("args").toString().contains(SINK))
+                .filter(app -> SINK.matcher(
+                                app.json().get("cmd") + " " + app.json().get("args"))
+                        .find())
                 .findFirst()
                 .orElseThrow(() -> new CommandException("none of the pipeline's apps "
-                        + pipeline.stream().map(App::id).toList() + " runs " + SINK
+                        + pipeline.stream().map(App::id).toList() + " reads a topic"
                         + ", so the demo cannot replay a file into it."));
         Json definition = Json.object().with("id", ID).with("instances", 1).with("cpus", Json.of(CPUS));
         for (Map.Entry<String, Json> field : sink.json().fields().entrySet()) {
@@ -79,7 +81,7 @@ final class SourceApp {
 
     private static Json withSource(String field, Json value) {
         return field.equals("cmd") || field.equals("args")
-                ? Json.parse(value.toString().replace(SINK, SOURCE))
+                ? Json.parse(SINK.matcher(value.toString()).replaceAll(SOURCE))
                 : value;
     }
 

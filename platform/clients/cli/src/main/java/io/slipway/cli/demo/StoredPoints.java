@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param gaps what is not included in these numbers, and why
  */
 record StoredPoints(Map<String, Long> byType, List<String> gaps) {
-    private static final String NO_ANSWER = "the query program did not respond in time";
+    private static final String NO_ANSWER = "the pipeline did not respond in time";
     private static final int MOST_METRICS = 50;
 
     /** Queries the pipeline. */

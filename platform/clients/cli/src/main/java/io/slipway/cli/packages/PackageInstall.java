@@ -119,8 +119,6 @@ final class PackageInstall extends ApiCommand {
         apps.stream()
                 .flatMap(app -> client().apps().find(app).stream())
                 .map(app -> app.servicePath()
-                        // The pipeline's sink has an API for commands, but no page.
-                        .filter(path -> !(name.equals("timeseries") && app.id().endsWith("/sink")))
                         .map(path -> "URL: " + url().split(",")[0] + path)
                         .orElse("Hosts and ports: slipway app tasks " + app.id()))
                 .forEach(terminal()::line);

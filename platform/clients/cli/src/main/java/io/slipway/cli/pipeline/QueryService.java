@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The query program of a pipeline. It is reached through the masters, with the login of the cluster. If it has several
+ * The program of a pipeline. It is reached through the masters, with the login of the cluster. If it has several
  * instances, one of them is reached directly, because each has its own uploaded files.
  *
  * @param url of its page, without a slash at the end
@@ -43,18 +43,21 @@ record QueryService(String url, HttpTransport transport, String prefix, Optional
      * @throws CommandException if there is none that runs
      */
     static QueryService find(Context context, SlipwayClient client, String cluster, String service) {
-        return find(context, client, cluster, service, "query");
+        return find(context, client, cluster, service, false);
     }
 
-    /** The same for a sink. All sinks answer alike, so the masters may choose one. */
+    /** The same for dead letters. All instances answer alike, so the masters may choose one. */
     static QueryService findSink(Context context, SlipwayClient client, String cluster, String service) {
-        return find(context, client, cluster, service, "sink");
+        return find(context, client, cluster, service, true);
     }
 
     private static QueryService find(
-            Context context, SlipwayClient client, String cluster, String service, String program) {
+            Context context, SlipwayClient client, String cluster, String service, boolean letters) {
         String group = service.startsWith("/") ? service : "/" + service;
-        App app = client.apps().find(group + "/" + program).orElseThrow(() -> missing(client, group));
+        // An installed package 0.4.0 reads the topic in an app of its own.
+        App app = (letters ? client.apps().find(group + "/sink") : Optional.<App>empty())
+                .or(() -> client.apps().find(group + "/query"))
+                .orElseThrow(() -> missing(client, group));
         Task task = app.tasks().stream()
                 .filter(one -> one.running() && !one.ports().isEmpty())
                 .findFirst()
@@ -62,7 +65,7 @@ record QueryService(String url, HttpTransport transport, String prefix, Optional
                         "no task of " + app.id() + " is running; 'slipway app status " + app.id() + "' shows why."));
         Optional<String> store =
                 STORE.matcher(app.command()).results().findFirst().map(found -> "/" + found.group(1));
-        Optional<String> path = app.servicePath().filter(known -> app.instances() == 1 || program.equals("sink"));
+        Optional<String> path = app.servicePath().filter(known -> app.instances() == 1 || letters);
         if (path.isPresent()) {
             String prefix = path.get().replaceFirst("/+$", "");
             String master = ApiCommand.uri(cluster).toString().replaceFirst("/+$", "");
@@ -81,8 +84,7 @@ record QueryService(String url, HttpTransport transport, String prefix, Optional
                 .collect(Collectors.joining(", "));
         return new CommandException("there is no pipeline " + group + "; "
                 + (others.isEmpty()
-                        ? "install one with 'slipway package install " + PACKAGE
-                                + "', after the packages kafka and cassandra."
+                        ? "install one with 'slipway package install " + PACKAGE + "', after the package cassandra."
                         : "use --service with one of: " + others + "."));
     }
 

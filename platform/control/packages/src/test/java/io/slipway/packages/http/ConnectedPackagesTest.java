@@ -297,7 +297,7 @@ class ConnectedPackagesTest {
 
     private String sink(String id) {
         return marathon.apps
-                .get("/" + id + "/sink")
+                .get("/" + id + "/query")
                 .deepCopy()
                 .without("labels")
                 .toString();

@@ -66,6 +66,16 @@ class ConsequencesTest {
     }
 
     @Test
+    void theNewestPipelineIsAskedAtItsOnlyApp() {
+        cosmos.post("/package/uninstall", "uninstall", 1, "{\"packageName\":\"timeseries\"}");
+        cosmos.post("/package/install", "install", 2, "{\"packageName\":\"timeseries\"}");
+
+        cosmos.service("plan", RULES.formatted(""));
+
+        assertThat(cosmos.asked).singleElement().asString().startsWith("/services/timeseries/query/");
+    }
+
+    @Test
     void eachInstallationHasAnIdThatItsUpdatesKeep() {
         Supplier<String> id = () -> cosmos.marathon
                 .apps

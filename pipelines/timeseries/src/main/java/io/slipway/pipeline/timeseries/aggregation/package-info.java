@@ -1,5 +1,0 @@
-/** KairosDB's queries and their evaluation. Pure. */
-@NullMarked
-package io.slipway.pipeline.timeseries.aggregation;
-
-import org.jspecify.annotations.NullMarked;

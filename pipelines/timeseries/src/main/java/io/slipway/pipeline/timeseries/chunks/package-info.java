@@ -1,9 +1,0 @@
-/**
- * Points in compressed chunks: a log of changes, which compactions turn into sorted segments that never change. All
- * input and output goes through {@link io.slipway.pipeline.timeseries.chunks.ChunkTables}. The design and the formats
- * are in {@code docs/develop/timeseries-storage.md}.
- */
-@NullMarked
-package io.slipway.pipeline.timeseries.chunks;
-
-import org.jspecify.annotations.NullMarked;

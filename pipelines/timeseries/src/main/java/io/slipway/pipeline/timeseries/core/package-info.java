@@ -1,5 +1,0 @@
-/** Points with their tags, series and buckets, and their JSON. Pure. */
-@NullMarked
-package io.slipway.pipeline.timeseries.core;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Writes stored points as CSV. */
-@NullMarked
-package io.slipway.pipeline.timeseries.export;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Writing in the OpenTelemetry protocol. */
+@NullMarked
+package io.slipway.pipeline.timeseries.ingest.otlp;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Keeps several installations of the pipeline apart: their keyspaces, consumer groups and retention. */
-@NullMarked
-package io.slipway.pipeline.timeseries.installations;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Loads files that users upload: checks them first, and stores points only on request. */
-@NullMarked
-package io.slipway.pipeline.timeseries.loading;
-
-import org.jspecify.annotations.NullMarked;

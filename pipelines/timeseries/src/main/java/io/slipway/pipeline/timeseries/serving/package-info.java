@@ -1,5 +1,0 @@
-/** The HTTP endpoints of all programs, and the protection against requests of other websites. */
-@NullMarked
-package io.slipway.pipeline.timeseries.serving;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Finds series by their tags. */
+@NullMarked
+package io.slipway.pipeline.timeseries.storage.index;
+
+import org.jspecify.annotations.NullMarked;
