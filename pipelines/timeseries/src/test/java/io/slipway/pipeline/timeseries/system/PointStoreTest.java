@@ -49,7 +49,7 @@ class PointStoreTest {
 
         try (Keyspace keyspace = Keyspace.open(address)) {
             assertThat(new Migrator(keyspace, 1).migrate(new Migrator.Caller() {}))
-                    .isEqualTo(new Migrator.Outcome(3, "5"));
+                    .isEqualTo(new Migrator.Outcome(4, "6"));
             try (PointStore store = PointStore.open(keyspace)) {
                 assertThat(points(store, "crimes")).containsExactly("district=008,type=THEFT id=7 5");
                 new PointWriter(store).write(List.of(point("crimes", "district=008,id=7,type=THEFT", 5)));
