@@ -68,9 +68,10 @@ public final class CassandraServer implements AutoCloseable {
         return this;
     }
 
-    /** Joins the ring of another node at its first start. */
+    /** Joins the ring of another node at its first start, and takes over none of its data. */
     public CassandraServer joining(CassandraServer seed) {
         seedPort = seed.storagePort;
+        options.add("-Dcassandra.auto_bootstrap=false");
         return this;
     }
 
