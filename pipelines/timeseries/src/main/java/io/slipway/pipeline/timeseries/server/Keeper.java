@@ -86,9 +86,19 @@ final class Keeper implements AutoCloseable {
         table = points.installations();
         program.closeAtEnd(this);
         var old = new OldPrograms(System.getenv());
-        BooleanSupplier spreads = () -> mayChangeFormat && (created || old.areGoneForGood(keyspace));
+        BooleanSupplier spreads = () -> mayChangeFormat && (created || areGone(old, keyspace));
         Daemons.start("keeper", () -> compete(keyspace, points, spreads));
         return true;
+    }
+
+    /** A cluster that does not answer is no failure of the compaction, which asks again. */
+    private static boolean areGone(OldPrograms old, Keyspace keyspace) {
+        try {
+            return old.areGoneForGood(keyspace);
+        } catch (StoreException e) {
+            LOG.info("the log stays in one partition for now: {}", e.getMessage());
+            return false;
+        }
     }
 
     private void compete(Keyspace keyspace, PointStore points, BooleanSupplier spreads) {
