@@ -67,7 +67,7 @@ final class Kernel {
             rules = null;
             repaired.accept("the rules in the table " + Ruleset.NAME + " of nftables");
         } else if (!flows.isEmpty()) {
-            nft(Ruleset.FORGET);
+            nft(Ruleset.forget(listing));
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,8 +19,6 @@ public record Ruleset(String frame, Map<String, Set<String>> elements) {
     public static final String NAME = "slipnet";
     /** Removes the table if it exists. */
     public static final String REMOVAL = "add table inet " + NAME + "\ndelete table inet " + NAME + "\n";
-    /** Forgets the refused packets. */
-    public static final String FORGET = "flush set inet " + NAME + " refused\n";
 
     /** Packets that the kernel has noted. */
     public record Flow(int sender, String source, String destination, String protocol, int port) {}
@@ -85,9 +84,7 @@ public record Ruleset(String frame, Map<String, Set<String>> elements) {
 
     /** Returns the refused packets in such an output. */
     public static List<Flow> refused(JsonNode listing) {
-        return parts(listing, "set")
-                .filter(Ruleset::isRefused)
-                .flatMap(set -> set.findValues("concat").stream())
+        return refusedKeys(listing)
                 .map(key -> new Flow(
                         key.path(0).asInt() & Marks.SENDER,
                         key.path(1).asText(),
@@ -95,6 +92,17 @@ public record Ruleset(String frame, Map<String, Set<String>> elements) {
                         key.path(3).asText().matches("tcp|6") ? "tcp" : "udp",
                         key.path(4).asInt()))
                 .toList();
+    }
+
+    /** Returns what deletes the refused packets of such an output. A flush would also lose those that came since. */
+    public static String forget(JsonNode listing) {
+        return refusedKeys(listing)
+                .map(key -> key.valueStream().map(JsonNode::asText).collect(Collectors.joining(" . ")))
+                .collect(Collectors.joining(", ", "delete element inet " + NAME + " refused { ", " }\n"));
+    }
+
+    private static Stream<JsonNode> refusedKeys(JsonNode listing) {
+        return parts(listing, "set").filter(Ruleset::isRefused).flatMap(set -> set.findValues("concat").stream());
     }
 
     private static boolean isRefused(JsonNode set) {

@@ -27,6 +27,7 @@ import io.slipway.topology.network.plan.Peer;
 import io.slipway.topology.network.plan.Share;
 import io.slipway.topology.network.plan.TeamMode;
 import io.slipway.vips.nft.NftPath;
+import io.slipway.vips.nft.Programs;
 import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.Vip;
 import io.slipway.vips.table.VipTable;
@@ -78,6 +79,8 @@ class AgentNetworkTest {
     private int versions;
     private Outside outside = new Outside(TeamMode.OPEN, List.of());
 
+    private volatile Consumer<String> afterProgram = _ -> {};
+
     private enum Kind {
         PROCESS,
         ON_HOST,
@@ -128,8 +131,13 @@ class AgentNetworkTest {
     }
 
     private Node start(Peer peer, Lab.Place place) {
+        Programs programs = (input, command) -> {
+            String output = place.run(input, command);
+            afterProgram.accept(output);
+            return output;
+        };
         AgentNetwork network =
-                new AgentNetwork(peer.host(), folder.resolve(peer.host()), place, Clock.system(), EventLog.NONE);
+                new AgentNetwork(peer.host(), folder.resolve(peer.host()), programs, Clock.system(), EventLog.NONE);
         works.stream()
                 .filter(work -> work.node().peer().equals(peer))
                 .forEach(work -> work.announce().accept(network));
@@ -355,9 +363,16 @@ class AgentNetworkTest {
 
         outside = Outside.WATCHED;
         apply(TeamMode.OPEN);
+        CompletableFuture<Boolean> whileListed = new CompletableFuture<>();
+        // A client that connects between the listing of the set and its cleaning must not be lost.
+        afterProgram = output -> {
+            if (output.contains("\"198.51.100.20\"") && !whileListed.isDone()) {
+                whileListed.complete(reaches(outsider, container.declared()));
+            }
+        };
         assertThat(List.of(
                         earlier.call(),
-                        reaches(outsider, container.declared()),
+                        Await.get(whileListed),
                         reaches(outsider, onPublic.declared()),
                         reaches(onPublic.place(), process.declared()),
                         reaches(container.place(), process.declared())))
