@@ -5,6 +5,7 @@ import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.runtime.health.Problem;
 import io.slipway.services.plan.PlanRun;
 import io.slipway.services.plan.Reply;
+import io.slipway.services.plan.ServiceSpec;
 import io.slipway.services.plan.ServiceState;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,7 +91,7 @@ final class WarningWatch {
         engine.onLoop(asked, (report, failure) -> {
             asking.remove(app);
             if (failure == null) {
-                report.warnings().ifPresent(all -> note(app, String.join("; ", all), report.critical()));
+                report.warnings().ifPresent(all -> note(report.state(), String.join("; ", all), report.critical()));
                 report.plan()
                         .filter(plan -> idle && !ranRecently(app, plan.name(), now))
                         .ifPresent(plan -> start(report.state(), plan));
@@ -114,7 +115,15 @@ final class WarningWatch {
         }
     }
 
-    private void note(String app, String cause, boolean critical) {
+    /** Another app can serve the service's path itself, as the pipeline does, and then has no list of nodes. */
+    static String nextCommand(ServiceState state) {
+        return state.resident() || state.labels().containsKey(ServiceSpec.LABEL)
+                ? "slipway service " + state.app().substring(1) + " nodes"
+                : "slipway app log " + state.app();
+    }
+
+    private void note(ServiceState state, String cause, boolean critical) {
+        String app = state.app();
         if (cause.isEmpty()) {
             problems.remove(app);
         } else {
@@ -122,7 +131,7 @@ final class WarningWatch {
                     cause.substring(0, Math.min(cause.length(), CAUSE_MAX)).replaceAll("\\p{Cntrl}", " ");
             problems.put(
                     app,
-                    Problem.warning("service-warning", app, line, "slipway service " + app.substring(1) + " nodes")
+                    Problem.warning("service-warning", app, line, nextCommand(state))
                             .criticalIf(critical)
                             .withPath(app));
         }

@@ -9,6 +9,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.services.plan.PlanRun;
+import io.slipway.services.plan.ServiceState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,18 @@ class WarningWatchTest {
         assertThat(after(true, "{\"warnings\":[]}")).isEmpty();
         assertThat(after(true, FAILED)).hasSize(1);
         assertThat(after(false, FAILED)).isEmpty();
+    }
+
+    @Test
+    void onlyTheProblemOfAStatefulServiceLeadsToItsNodes() {
+        log.start();
+        after(true, FAILED);
+        assertThat(engine.health().problems())
+                .allMatch(one -> one.next().equals("slipway service db nodes"))
+                .hasSize(1);
+
+        var plain = new ServiceState("/timeseries/query", 1, "", List.of(), List.of(), Map.of(), List.of(), false);
+        assertThat(WarningWatch.nextCommand(plain)).isEqualTo("slipway app log /timeseries/query");
     }
 
     @Test
