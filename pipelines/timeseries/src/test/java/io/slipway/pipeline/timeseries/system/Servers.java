@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** One Kafka and one Cassandra for all system tests. Each test uses its own topics and keyspace. */
-final class Servers implements AutoCloseable {
+public final class Servers implements AutoCloseable {
     private final Path folder;
     private final KafkaServer kafka;
     private final CassandraServer cassandra;
@@ -34,7 +34,7 @@ final class Servers implements AutoCloseable {
         return kafka;
     }
 
-    CassandraServer cassandra() {
+    public CassandraServer cassandra() {
         return cassandra;
     }
 
@@ -50,7 +50,7 @@ final class Servers implements AutoCloseable {
     }
 
     /** Provides the servers for parameters of tests. */
-    static final class Extension implements ParameterResolver {
+    public static final class Extension implements ParameterResolver {
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
             return parameter.getParameter().getType() == Servers.class;

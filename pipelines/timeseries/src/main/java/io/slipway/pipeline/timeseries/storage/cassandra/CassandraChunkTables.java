@@ -55,13 +55,6 @@ final class CassandraChunkTables implements ChunkTables {
               WHERE metric = '' AND ends = false AND bucket = ? AND segment = ?;
             APPLY BATCH""";
 
-    private static final String APPEND_SPREAD = """
-            BEGIN UNLOGGED BATCH
-            INSERT INTO %s.shared_log (writer, version, entry) VALUES (?, ?, ?) USING TIMESTAMP ?;
-            UPDATE %s.chunk_manifests USING TIMESTAMP ? SET to_version = ?
-              WHERE metric = '' AND ends = false AND bucket = ? AND segment = ?;
-            APPLY BATCH""";
-
     /** No metric has this name. It has a bucket for each writer of the shared log that has no partition of its own. */
     private static final Track SHARED = Track.pointsOf("");
 
@@ -76,6 +69,7 @@ final class CassandraChunkTables implements ChunkTables {
     private static final int LOG_PAGE = 64;
 
     private final Cql cql;
+    private final SpreadLog spread;
     private final long writer = UUID.randomUUID().getLeastSignificantBits();
     private final BoundedClock clock = new BoundedClock(InstantSource.system(), System::nanoTime);
     private CompletableFuture<State> lastRead = CompletableFuture.completedFuture(ONLY_ROWS);
@@ -83,6 +77,7 @@ final class CassandraChunkTables implements ChunkTables {
 
     CassandraChunkTables(Cql cql) {
         this.cql = cql;
+        spread = new SpreadLog(cql);
     }
 
     /** The time for versions and segments. */
@@ -178,8 +173,7 @@ final class CassandraChunkTables implements ChunkTables {
     public CompletableFuture<Void> appendShared(long by, long version, byte[] entry) {
         Instant bucket = start(new Bucket(by));
         if (by > OWN_PARTITION) {
-            Object[] values = {by, version, ByteBuffer.wrap(entry), version, version, version, bucket, LOG};
-            return cql.start(APPEND_SPREAD, statement -> statement.bind(values)).thenAccept(done -> {});
+            return spread.append(by, version, entry, bucket, LOG);
         }
         Object[] values = {bucket, version, writer, ByteBuffer.wrap(entry), version, version, version, bucket, LOG};
         return cql.start(APPEND_SHARED, statement -> statement.bind(values)).thenAccept(done -> {});
@@ -203,15 +197,9 @@ final class CassandraChunkTables implements ChunkTables {
     public void readShared(long by, Versions versions, LogReader reader) {
         if (by <= OWN_PARTITION) {
             readLog(SHARED, new Bucket(by), versions, reader);
-            return;
+        } else {
+            spread.read(by, versions, reader);
         }
-        cql.forEach(
-                cql.start(
-                        "SELECT version, entry FROM %s.shared_log WHERE writer = ? AND version >= ? AND version <= ?",
-                        statement -> statement
-                                .bind(by, versions.from(), versions.to())
-                                .setPageSize(LOG_PAGE)),
-                row -> reader.accept(row.getLong(0), bytes(row, 1)));
     }
 
     @Override
@@ -219,9 +207,7 @@ final class CassandraChunkTables implements ChunkTables {
         if (by <= OWN_PARTITION) {
             trimLog(SHARED, new Bucket(by), new Versions(0, version));
         } else {
-            cql.run(
-                    "DELETE FROM %s.shared_log USING TIMESTAMP ? WHERE writer = ? AND version <= ?",
-                    version, by, version);
+            spread.trim(by, version);
         }
         delete(SHARED, new Bucket(by), LOG, version);
     }
@@ -329,7 +315,7 @@ final class CassandraChunkTables implements ChunkTables {
         return Instant.ofEpochMilli(bucket.startMs());
     }
 
-    private static byte[] bytes(Row row, int column) {
+    static byte[] bytes(Row row, int column) {
         return ByteUtils.getArray(Objects.requireNonNull(row.getBytesUnsafe(column)));
     }
 }

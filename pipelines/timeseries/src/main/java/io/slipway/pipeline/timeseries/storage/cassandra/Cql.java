@@ -7,8 +7,10 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import io.slipway.pipeline.timeseries.model.StoreException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -65,16 +67,34 @@ final class Cql {
 
     /** Passes the rows of all pages until {@code reader} returns false. */
     void forEach(CompletableFuture<AsyncResultSet> first, Predicate<Row> reader) {
-        for (AsyncResultSet page = StoreException.await(first); ; page = StoreException.await(nextPage(page))) {
-            for (Row row : page.currentPage()) {
-                if (!reader.test(row)) {
-                    return;
-                }
-            }
-            if (!page.hasMorePages()) {
+        for (Iterator<Row> rows = rows(first); rows.hasNext(); ) {
+            if (!reader.test(rows.next())) {
                 return;
             }
         }
+    }
+
+    /** The rows of all pages. A page is fetched when the one before has been read. */
+    Iterator<Row> rows(CompletableFuture<AsyncResultSet> first) {
+        return new Iterator<>() {
+            private AsyncResultSet page = StoreException.await(first);
+
+            @Override
+            public boolean hasNext() {
+                while (page.remaining() == 0 && page.hasMorePages()) {
+                    page = StoreException.await(nextPage(page));
+                }
+                return page.remaining() > 0;
+            }
+
+            @Override
+            public Row next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                return Objects.requireNonNull(page.one());
+            }
+        };
     }
 
     CompletableFuture<AsyncResultSet> nextPage(AsyncResultSet page) {

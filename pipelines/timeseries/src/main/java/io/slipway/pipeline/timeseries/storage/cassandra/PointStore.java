@@ -139,7 +139,7 @@ public final class PointStore implements Store, AutoCloseable {
         return chunks.upkeep(compactAfter, keepReplaced);
     }
 
-    /** Whether each process appends to a partition of its own. */
+    /** Whether each process appends to partitions of its own. */
     public boolean hasSpreadLog() {
         return StoreException.await(tables.state()).format() == StorageFormat.SPREAD_LOG;
     }

@@ -32,7 +32,7 @@ public interface ChunkTables {
     /** The writer of the checkpoints of the shared log. Processes have positive numbers. */
     long CHECKPOINTS = 0;
 
-    /** Writers with a higher number have a partition of their own. A number is stored as a time, so it is not large. */
+    /** Writers with a higher number have partitions of their own. A number is stored as a time, so it is not large. */
     long OWN_PARTITION = 1L << 47;
 
     /** Gets entries of the log. Returns false to stop. */

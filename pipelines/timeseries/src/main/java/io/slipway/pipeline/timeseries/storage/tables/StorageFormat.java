@@ -13,7 +13,7 @@ public enum StorageFormat {
     CHUNKS,
     /** Chunks, and small writes go to a log that all tracks share. */
     SHARED_LOG,
-    /** The same, but each process appends to a partition of its own. Release 0.4.0 cannot read it. */
+    /** The same, but each process appends to partitions of its own. Release 0.4.0 cannot read it. */
     SPREAD_LOG;
 
     /** Whether today's programs work with it. */
