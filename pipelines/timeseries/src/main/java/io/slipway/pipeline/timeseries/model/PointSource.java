@@ -1,6 +1,5 @@
 package io.slipway.pipeline.timeseries.model;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -17,9 +16,14 @@ public interface PointSource {
 
     /** The names or values of the tags of {@link #series}. */
     default Set<String> list(Track track, Selection selection, Listing listing) {
-        Set<String> found = new HashSet<>();
-        series(track, selection).forEach(series -> listing.of(series, found::add));
-        return found;
+        var listed = new Listed(listing);
+        list(track, selection, listed);
+        return listed.found();
+    }
+
+    /** Adds these to those of other tracks. */
+    default void list(Track track, Selection selection, Listed listed) {
+        series(track, selection).forEach(listed::addSeries);
     }
 
     /** The buckets between two times that have or had points, the earliest first. */

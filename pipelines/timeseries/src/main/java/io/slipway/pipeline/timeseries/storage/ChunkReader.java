@@ -2,6 +2,7 @@ package io.slipway.pipeline.timeseries.storage;
 
 import io.slipway.pipeline.timeseries.model.Bucket;
 import io.slipway.pipeline.timeseries.model.Cursor;
+import io.slipway.pipeline.timeseries.model.Listed;
 import io.slipway.pipeline.timeseries.model.Listing;
 import io.slipway.pipeline.timeseries.model.PointSource;
 import io.slipway.pipeline.timeseries.model.Selection;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -103,34 +105,37 @@ record ChunkReader(SharedReader shared, LogView view, SegmentReader segments, bo
             return points;
         }
 
-        /** Asks the indexes of all layers, unless a deletion in the log may have removed some of their series. */
-        Set<String> list(Manifest manifest, TagFilter indexable, Listing listing) {
-            Set<String> found = new HashSet<>();
+        /**
+         * Returns what asks the indexes of all layers. If a deletion in the log may have removed some of their series,
+         * it reads the chunks instead.
+         */
+        List<Consumer<Listed>> list(Manifest manifest, TagFilter indexable, Listing listing) {
+            List<Consumer<Listed>> sources = new ArrayList<>();
             for (Manifest.Layer layer : manifest.layers()) {
                 Segment segment = layer.segment();
                 Tail.Replay recent = segment == null ? view.inMemory(manifest, layer.versions(), filter) : null;
                 if (segment != null) {
-                    segments.list(manifest, segment, indexable, listing, found::add);
+                    sources.add(listed -> segments.list(manifest, segment, indexable, listed));
                 } else if (recent != null) {
-                    recent.forEachSeries(series -> listing.of(series, found::add));
+                    sources.add(recent::list);
                 } else {
                     Changes changes = replay(manifest, layer.versions());
                     weightLeft += changes.weight(); // they are not kept
                     if (changes.hasDeletions()) {
-                        return list(open(manifest), listing);
+                        return List.of(list(open(manifest), listing));
                     }
-                    found.addAll(list(changes.over(Cursor.of(List.of())), listing));
+                    sources.add(list(changes.over(Cursor.of(List.of())), listing));
                 }
             }
-            return found;
+            return sources;
         }
 
-        private static Set<String> list(Cursor chunks, Listing listing) {
+        private static Consumer<Listed> list(Cursor chunks, Listing listing) {
             Set<String> found = new HashSet<>();
             while (chunks.hasNext()) {
                 listing.of(chunks.next().series(), found::add);
             }
-            return found;
+            return listed -> listed.found().addAll(found);
         }
 
         private Changes replay(Manifest manifest, Versions versions) {
@@ -171,17 +176,16 @@ record ChunkReader(SharedReader shared, LogView view, SegmentReader segments, bo
     }
 
     @Override
-    public Set<String> list(Track track, Selection selection, Listing listing) {
+    public void list(Track track, Selection selection, Listed listed) {
         if (!(selection.filter() instanceof TagFilter indexable)) {
-            return PointSource.super.list(track, selection, listing);
+            PointSource.super.list(track, selection, listed);
+            return;
         }
-        Set<String> found = new HashSet<>();
         for (Bucket bucket : buckets(track, selection.startMs(), selection.endMs())) {
             var whole = new Selection(bucket.startMs(), bucket.lastMs(), indexable);
-            openBuckets(track, whole, (scan, manifest) -> scan.list(manifest, indexable, listing))
-                    .forEach(found::addAll);
+            openBuckets(track, whole, (scan, manifest) -> scan.list(manifest, indexable, listed.listing()))
+                    .forEach(sources -> sources.forEach(source -> source.accept(listed)));
         }
-        return found;
     }
 
     @Override

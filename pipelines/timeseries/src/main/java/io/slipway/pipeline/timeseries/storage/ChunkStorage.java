@@ -4,7 +4,7 @@ import io.slipway.pipeline.timeseries.model.Bucket;
 import io.slipway.pipeline.timeseries.model.Chunk;
 import io.slipway.pipeline.timeseries.model.Cursor;
 import io.slipway.pipeline.timeseries.model.Deletion;
-import io.slipway.pipeline.timeseries.model.Listing;
+import io.slipway.pipeline.timeseries.model.Listed;
 import io.slipway.pipeline.timeseries.model.PointSource;
 import io.slipway.pipeline.timeseries.model.Points;
 import io.slipway.pipeline.timeseries.model.Samples;
@@ -99,7 +99,7 @@ public final class ChunkStorage implements Storage {
         segments = new SegmentReader(tables, CACHE_BYTES);
         var own = new OwnEntries(2 * sharedWeight);
         sharedReader = new SharedReader(tables, clock, own);
-        compactor = new Compactor(tables, sharedReader, clock, ids, 2 * logWeight);
+        compactor = new Compactor(tables, sharedReader, segments, clock, ids, 2 * logWeight);
         log = new LogWriter(tables, clock, compactor::compact, background, logWeight);
         sharedWriter = new SharedWriter(tables, log, own, ids.getAsLong(), 5 * sharedWeight);
     }
@@ -314,8 +314,8 @@ public final class ChunkStorage implements Storage {
     }
 
     @Override
-    public Set<String> list(Track track, Selection selection, Listing listing) {
-        return reader(false).list(track, selection, listing);
+    public void list(Track track, Selection selection, Listed listed) {
+        reader(false).list(track, selection, listed);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.slipway.pipeline.timeseries.storage.compaction.Cleaner;
 import io.slipway.pipeline.timeseries.storage.compaction.Compactor;
 import io.slipway.pipeline.timeseries.storage.compaction.Upkeep;
 import io.slipway.pipeline.timeseries.storage.head.SharedReader;
+import io.slipway.pipeline.timeseries.storage.segments.SegmentReader;
 import io.slipway.pipeline.timeseries.storage.tables.ChunkTables;
 import io.slipway.pipeline.timeseries.storage.tables.Segment;
 import io.slipway.pipeline.timeseries.storage.tables.StorageFormat;
@@ -294,8 +295,13 @@ class SharedLogTest {
         writer.write(PlainMap.TRACK, point("m", 2, 2));
         writer.compact(PlainMap.TRACK);
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs++);
-        var compactor =
-                new Compactor(tables, new SharedReader(tables, clock, new OwnEntries(0)), clock, ids::nextLong, 1);
+        var compactor = new Compactor(
+                tables,
+                new SharedReader(tables, clock, new OwnEntries(0)),
+                new SegmentReader(tables, 0),
+                clock,
+                ids::nextLong,
+                1);
         var notices = new SharedWriter(
                 tables, new LogWriter(tables, clock, compactor::compact, Runnable::run, 1), new OwnEntries(0), 7, 1);
 

@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.pipeline.timeseries.model.Deletion;
+import io.slipway.pipeline.timeseries.model.Listed;
 import io.slipway.pipeline.timeseries.model.Listing;
 import io.slipway.pipeline.timeseries.model.Selection;
 import io.slipway.pipeline.timeseries.model.StoreException;
@@ -10,6 +11,7 @@ import io.slipway.pipeline.timeseries.model.StoredPoint;
 import io.slipway.pipeline.timeseries.model.TagFilter;
 import io.slipway.pipeline.timeseries.model.TagFilter.Condition;
 import io.slipway.pipeline.timeseries.model.Tags;
+import io.slipway.pipeline.timeseries.model.Track;
 import io.slipway.pipeline.timeseries.model.Value;
 import io.slipway.pipeline.timeseries.storage.index.TagIndex;
 import io.slipway.pipeline.timeseries.storage.tables.ChunkTables;
@@ -39,11 +41,12 @@ class TagIndexTest {
 
     private final MemoryTables tables = new MemoryTables(StorageFormat.SHARED_LOG);
     private final AtomicInteger blockReads = new AtomicInteger();
-    private final ChunkStorage storage = MemoryStore.chunksOn((ChunkTables) Proxy.newProxyInstance(
+    private final ChunkTables counted = (ChunkTables) Proxy.newProxyInstance(
             ChunkTables.class.getClassLoader(), new Class<?>[] {ChunkTables.class}, (proxy, method, arguments) -> {
                 blockReads.addAndGet(method.getName().equals("readBlock") ? 1 : 0);
                 return method.invoke(tables, arguments);
-            }));
+            });
+    private ChunkStorage storage = MemoryStore.chunksOn(counted);
     private final Random random = new Random(1);
     private final List<Tags> written = new ArrayList<>();
 
@@ -132,6 +135,11 @@ class TagIndexTest {
     void aSearchForOneSeriesReadsOneBlockAndTheValuesOfATagNone() {
         write(MANY);
         storage.compact(PlainMap.TRACK);
+        assertThat(numbers(selection(Condition.oneOf("id", List.of("i5"), false))))
+                .containsExactly(5);
+        assertThat(blockReads).as("in the process that has written them").hasValue(0);
+
+        storage = MemoryStore.chunksOn(counted);
         assertThat(numbers(selection(Condition.oneOf("id", List.of("i0"), false))))
                 .containsExactly(0);
 
@@ -141,6 +149,25 @@ class TagIndexTest {
         assertThat(storage.list(PlainMap.TRACK, selection(), new Listing("pod")))
                 .hasSize(100);
         assertThat(blockReads).as("its index and one page").hasValue(2);
+    }
+
+    @Test
+    void listsTheValuesOfAllMetricsIfTheirSeriesAreEqualOrOnlySimilar() {
+        Map<String, List<String>> metrics =
+                Map.of("m", List.of("a", "bc"), "same", List.of("a", "bc"), "similar", List.of("ab", "c"));
+        List<Track> tracks = metrics.keySet().stream().map(Track::pointsOf).toList();
+        metrics.forEach((metric, pods) -> StoreException.await(storage.write(
+                Track.pointsOf(metric),
+                pods.stream()
+                        .map(pod -> StoredPoint.read(metric, Tags.of(Map.of("pod", pod)), "", 1, Value.of(1)))
+                        .toList())));
+
+        for (String place : List.of("in memory", "in blocks")) {
+            var listed = new Listed(new Listing("pod"));
+            tracks.forEach(track -> storage.list(track, selection(), listed));
+            assertThat(listed.found()).as(place).containsExactlyInAnyOrder("a", "bc", "ab", "c");
+            tracks.forEach(storage::compact);
+        }
     }
 
     @Test

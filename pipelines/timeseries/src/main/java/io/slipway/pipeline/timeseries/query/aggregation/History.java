@@ -3,7 +3,7 @@ package io.slipway.pipeline.timeseries.query.aggregation;
 import io.slipway.pipeline.timeseries.model.Bucket;
 import io.slipway.pipeline.timeseries.model.Chunk;
 import io.slipway.pipeline.timeseries.model.Cursor;
-import io.slipway.pipeline.timeseries.model.Listing;
+import io.slipway.pipeline.timeseries.model.Listed;
 import io.slipway.pipeline.timeseries.model.PointSource;
 import io.slipway.pipeline.timeseries.model.Points;
 import io.slipway.pipeline.timeseries.model.RollUps;
@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -131,10 +132,9 @@ public record History(PointSource storage, Collection<String> metrics, Stamp sta
     }
 
     /** See {@link Storage#list}. */
-    public List<String> list(String metric, Selection selection, Listing listing) {
-        return tracks(metric)
-                .flatMap(track -> storage.list(track, selection, listing).stream())
-                .toList();
+    public Set<String> list(String metric, Selection selection, Listed listed) {
+        tracks(metric).forEach(track -> storage.list(track, selection, listed));
+        return listed.found();
     }
 
     private Stream<Track> tracks(String metric) {

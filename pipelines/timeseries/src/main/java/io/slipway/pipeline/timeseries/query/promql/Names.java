@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.query.promql;
 
 import io.slipway.pipeline.timeseries.ingest.remotewrite.WriteMessage;
+import io.slipway.pipeline.timeseries.model.Listing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -50,6 +51,23 @@ final class Names {
     }
 
     /**
+     * Names of labels for one request. If two of all are similar, only those of its metrics count, so that no other
+     * metric renames a label.
+     *
+     * @param selected their {@link Listing#NAMES}
+     */
+    static Names ofLabels(Supplier<List<String>> all, Supplier<Collection<String>> selected) {
+        return ofLabels(() -> {
+            List<String> names = all.get();
+            return ofLabels(() -> names).hasSimilar()
+                    ? selected.get().stream()
+                            .filter(name -> !name.equals(Listing.SOME_SERIES))
+                            .toList()
+                    : names;
+        });
+    }
+
+    /**
      * All names in both forms.
      *
      * @param similar stored names that would have the same valid form, by this form
@@ -77,7 +95,7 @@ final class Names {
     }
 
     /** Whether two of the stored names have the same valid form. */
-    boolean hasSimilar() {
+    private boolean hasSimilar() {
         return forms().similar.size() < forms().shown.size();
     }
 

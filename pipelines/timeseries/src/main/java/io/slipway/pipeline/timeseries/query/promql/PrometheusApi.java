@@ -7,6 +7,7 @@ import io.slipway.pipeline.timeseries.http.ProgramStatus;
 import io.slipway.pipeline.timeseries.http.Request;
 import io.slipway.pipeline.timeseries.http.Response;
 import io.slipway.pipeline.timeseries.ingest.remotewrite.WriteMessage;
+import io.slipway.pipeline.timeseries.model.Listed;
 import io.slipway.pipeline.timeseries.model.Listing;
 import io.slipway.pipeline.timeseries.model.Points;
 import io.slipway.pipeline.timeseries.model.Store;
@@ -23,7 +24,6 @@ import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -227,8 +227,8 @@ public final class PrometheusApi implements Endpoint {
         selectors.forEach(selector -> reader.read(selector, start, end));
     }
 
-    private static void list(Request request, StoreSource source, Listing listing, BiConsumer<String, String> found) {
-        forEachMatch(request, source, (selector, start, end) -> source.list(selector, start, end, listing, found));
+    private static void listNames(Request request, StoreSource source, BiConsumer<String, String> found) {
+        forEachMatch(request, source, (selector, start, end) -> source.listNames(selector, start, end, found));
     }
 
     private static List<?> limited(Request request, Set<?> all) {
@@ -243,10 +243,9 @@ public final class PrometheusApi implements Endpoint {
     private Set<String> labels(Request request) {
         StoreSource source = source(request);
         Set<String> names = new TreeSet<>();
-        list(
+        listNames(
                 request,
                 source,
-                Listing.NAMES,
                 (metric, tag) -> names.add(
                         tag.equals(Listing.SOME_SERIES)
                                 ? WriteMessage.NAME
@@ -258,17 +257,16 @@ public final class PrometheusApi implements Endpoint {
         String path = request.path();
         StoreSource source = source(request);
         String label = source.labels().stored(path.substring(LABEL.length(), path.length() - VALUES.length()));
-        Set<String> values = new HashSet<>();
+        var values = new Listed(new Listing(label));
         if (label.equals(WriteMessage.NAME)) {
-            list(
+            listNames(
                     request,
                     source,
-                    Listing.NAMES,
-                    (metric, tag) -> values.add(source.metrics().shown(metric)));
+                    (metric, tag) -> values.found().add(source.metrics().shown(metric)));
         } else {
-            list(request, source, new Listing(label), (metric, value) -> values.add(value));
+            forEachMatch(request, source, (selector, start, end) -> source.listValues(selector, start, end, values));
         }
-        return new TreeSet<>(values);
+        return new TreeSet<>(values.found());
     }
 
     private Set<Map<String, String>> series(Request request) {

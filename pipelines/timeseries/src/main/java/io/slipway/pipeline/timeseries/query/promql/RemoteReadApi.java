@@ -4,10 +4,15 @@ import io.slipway.pipeline.timeseries.http.Endpoint;
 import io.slipway.pipeline.timeseries.http.Request;
 import io.slipway.pipeline.timeseries.http.Response;
 import io.slipway.pipeline.timeseries.ingest.remotewrite.WriteMessage;
+import io.slipway.pipeline.timeseries.model.Listed;
+import io.slipway.pipeline.timeseries.model.Listing;
+import io.slipway.pipeline.timeseries.model.PointSource;
+import io.slipway.pipeline.timeseries.model.Selection;
 import io.slipway.pipeline.timeseries.model.Store;
 import io.slipway.pipeline.timeseries.model.StoreException;
 import io.slipway.pipeline.timeseries.model.TagFilter;
 import io.slipway.pipeline.timeseries.model.Tags;
+import io.slipway.pipeline.timeseries.model.Track;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,7 +75,7 @@ public final class RemoteReadApi implements Endpoint {
                 return Response.error(413, "the decompressed body is longer than " + MAX_REQUEST_BYTES + " bytes");
             }
             List<RemoteReadQuery> queries = RemoteReadQuery.parse(Snappy.uncompress(request.body()));
-            var reading = new Reading(request);
+            var reading = new Reading(request, queries);
             return new Response(
                     200,
                     "application/x-protobuf",
@@ -96,14 +101,27 @@ public final class RemoteReadApi implements Endpoint {
     /** The reads of one request. */
     private final class Reading {
         private final Names metrics = Names.ofMetrics(store::metricNames);
-        private final Names tagNames = Names.ofLabels(store::tagNames);
+        private final Names tagNames;
         private final Runnable checkpoint;
         private final String pipeline;
         private long points;
 
-        Reading(Request request) {
+        Reading(Request request, List<RemoteReadQuery> queries) {
+            tagNames = Names.ofLabels(store::tagNames, () -> selectedTagNames(queries));
             checkpoint = request.checkpoint();
             pipeline = request.query().getOrDefault(PIPELINE, "");
+        }
+
+        private Collection<String> selectedTagNames(List<RemoteReadQuery> queries) {
+            var names = new Listed(Listing.NAMES);
+            PointSource source = store.storage().forQuery();
+            for (String metric : metrics.all()) {
+                checkpoint.run();
+                if (queries.stream().anyMatch(query -> query.matchesMetric(metric, metrics.shown(metric)))) {
+                    source.list(Track.pointsOf(metric), Selection.ALL, names);
+                }
+            }
+            return names.found();
         }
 
         List<RemoteReadSeries> result(RemoteReadQuery query) {

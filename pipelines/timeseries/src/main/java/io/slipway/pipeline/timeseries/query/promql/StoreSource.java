@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.query.promql;
 import io.slipway.pipeline.timeseries.ingest.remotewrite.WriteMessage;
 import io.slipway.pipeline.timeseries.model.Chunk;
 import io.slipway.pipeline.timeseries.model.Cursor;
+import io.slipway.pipeline.timeseries.model.Listed;
 import io.slipway.pipeline.timeseries.model.Listing;
 import io.slipway.pipeline.timeseries.model.PointSource;
 import io.slipway.pipeline.timeseries.model.Points;
@@ -41,15 +42,10 @@ final class StoreSource implements Expression.Source {
         this.readers = readers;
         this.allowance = allowance;
         metrics = Names.ofMetrics(() -> source().metricNames());
-        labels = Names.ofLabels(() -> tagNames(expressions, times));
+        labels = Names.ofLabels(store::tagNames, () -> selectedTagNames(expressions, times));
     }
 
-    /** If two names are similar, only those of the selected metrics count, so that no other metric renames a label. */
-    private Collection<String> tagNames(List<String> expressions, Times.Query times) {
-        List<String> all = store.tagNames();
-        if (!Names.ofLabels(() -> all).hasSimilar()) {
-            return all;
-        }
+    private Collection<String> selectedTagNames(List<String> expressions, Times.Query times) {
         List<String> selected = expressions.stream()
                 .flatMap(text -> PromQl.selectors(text, times, metrics).stream())
                 .flatMap(selector -> matching(selector).stream())
@@ -59,9 +55,8 @@ final class StoreSource implements Expression.Source {
         Set<String> own = new HashSet<>();
         readers.forEach(
                 selected,
-                metric -> history.list(metric, Selection.ALL, Listing.NAMES),
+                metric -> history.list(metric, Selection.ALL, new Listed(Listing.NAMES)),
                 (metric, names) -> own.addAll(names));
-        own.remove(Listing.SOME_SERIES);
         return own;
     }
 
@@ -126,14 +121,27 @@ final class StoreSource implements Expression.Source {
                 }));
     }
 
-    /** Passes each metric that matches with the stored names or the values of the tags of its matching series. */
-    void list(Expression.Selector selector, long startMs, long endMs, Listing listing, BiConsumer<String, String> to) {
+    /** Passes each metric that matches with the stored names of the tags of its matching series. */
+    void listNames(Expression.Selector selector, long startMs, long endMs, BiConsumer<String, String> to) {
         Selection selection = selection(selector, startMs, endMs);
         History history = history();
-        readers.forEach(matching(selector), metric -> history.list(metric, selection, listing), (metric, all) -> {
-            allowance.read(all.size());
-            all.forEach(found -> to.accept(metric, found));
-        });
+        readers.forEach(
+                matching(selector),
+                metric -> history.list(metric, selection, new Listed(Listing.NAMES)),
+                (metric, names) -> {
+                    allowance.read(names.size());
+                    names.forEach(name -> to.accept(metric, name));
+                });
+    }
+
+    /** Adds the values of a tag in the series that match. */
+    void listValues(Expression.Selector selector, long startMs, long endMs, Listed values) {
+        Selection selection = selection(selector, startMs, endMs);
+        History history = history();
+        readers.forEach(
+                matching(selector),
+                metric -> history.list(metric, selection, values),
+                (metric, found) -> allowance.read(1));
     }
 
     /** The labels of a series, with its name. */

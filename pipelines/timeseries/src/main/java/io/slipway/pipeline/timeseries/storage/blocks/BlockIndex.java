@@ -2,11 +2,11 @@ package io.slipway.pipeline.timeseries.storage.blocks;
 
 import io.slipway.pipeline.timeseries.model.StoreException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
-import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** The first part of a block: the series, the times and the place of each of its chunks. Immutable. */
 public final class BlockIndex {
@@ -37,76 +37,71 @@ public final class BlockIndex {
 
     private static final Entry BEFORE_FIRST = new Entry("", 0, 0, false, FIRST_PAGE, 0, 0, 0, 0);
 
-    private final List<Entry> entries = new ArrayList<>();
+    /** The numbers that are stored for each chunk. */
+    private static final int FIELDS = 7;
+
+    /** The approximate memory for a chunk, without the text of its series. */
+    private static final int CHUNK_BYTES = 40;
+
+    /** The texts of the series, which become strings only for the chunks that are wanted. */
+    private final byte[] names;
+
+    /** For each chunk, the position of its text; -1 for the empty one of the first chunks. */
+    private final int[] nameAt;
+
+    private final long[] firstMs;
+    private final long[] lastMs;
+    private final BitSet hasDetails = new BitSet();
+    private final int[] page;
+    private final int[] to;
+    private final int[] summariesTo;
 
     /** For each page, the index after the last point of each of its chunks. */
     private final List<int[]> pageEnds = new ArrayList<>();
 
-    /**
-     * @param wanted tests the position of each chunk in the block, from 0; the others get no entry
-     * @param share gives the object to keep for the text of a series
-     */
-    public BlockIndex(byte[] part, IntPredicate wanted, UnaryOperator<String> share) {
+    public BlockIndex(byte[] part) {
         var outer = new ByteReader(part);
         requireFormat(outer.size(), FORMAT);
-        var names = new Names(outer.compressed(), share);
+        names = outer.compressed();
+        var texts = new ByteReader(names);
         var in = new ByteReader(outer.compressed());
-        long firstMs = 0;
-        int from = 0;
-        int summariesFrom = 0;
-        IntStream.Builder ends = IntStream.builder();
-        for (int position = 0; in.hasMore(); position++) {
+        int count = in.countsLeft() / FIELDS;
+        nameAt = new int[count];
+        firstMs = new long[count];
+        lastMs = new long[count];
+        page = new int[count];
+        to = new int[count];
+        summariesTo = new int[count];
+        int text = -1;
+        long atMs = 0;
+        int pageStart = 0;
+        for (int i = 0; i < count; i++) {
             if (in.flag()) {
-                names.advance();
+                text = texts.at();
+                texts.skipText();
             }
-            firstMs += in.signed();
-            long lastMs = firstMs + in.count();
-            boolean hasDetails = in.flag();
+            nameAt[i] = text;
+            atMs += in.signed();
+            firstMs[i] = atMs;
+            lastMs[i] = atMs + in.count();
+            hasDetails.set(i, in.flag());
             for (int pages = in.size(); pages > 0; pages--) {
-                pageEnds.add(ends.build().toArray());
-                ends = IntStream.builder();
-                from = 0;
+                pageEnds.add(Arrays.copyOfRange(to, pageStart, i));
+                pageStart = i;
             }
-            int to = from + in.size();
-            int summariesTo = summariesFrom + in.size();
-            if (wanted.test(position)) {
-                int page = FIRST_PAGE + pageEnds.size();
-                entries.add(new Entry(
-                        names.current(), firstMs, lastMs, hasDetails, page, from, to, summariesFrom, summariesTo));
-            }
-            ends.add(to);
-            from = to;
-            summariesFrom = summariesTo;
+            page[i] = FIRST_PAGE + pageEnds.size();
+            to[i] = from(i) + in.size();
+            summariesTo[i] = summariesFrom(i) + in.size();
         }
-        pageEnds.add(ends.build().toArray());
+        pageEnds.add(Arrays.copyOfRange(to, pageStart, count));
     }
 
-    /** The texts of the series, which become strings only for wanted chunks. */
-    private static final class Names {
-        private final byte[] bytes;
-        private final ByteReader in;
-        private final UnaryOperator<String> share;
-        private int at;
-        private @Nullable String current = BEFORE_FIRST.series;
+    private int from(int position) {
+        return position > 0 && page[position - 1] == page[position] ? to[position - 1] : 0;
+    }
 
-        Names(byte[] bytes, UnaryOperator<String> share) {
-            this.bytes = bytes;
-            this.share = share;
-            in = new ByteReader(bytes);
-        }
-
-        void advance() {
-            at = in.at();
-            in.skipText();
-            current = null;
-        }
-
-        String current() {
-            if (current == null) {
-                current = share.apply(new ByteReader(bytes, at).text());
-            }
-            return current;
-        }
+    private int summariesFrom(int position) {
+        return position > 0 ? summariesTo[position - 1] : 0;
     }
 
     /** Refuses what a later release has written. */
@@ -138,8 +133,42 @@ public final class BlockIndex {
                 .toArray();
     }
 
-    public List<Entry> entries() {
+    /** The positions of all chunks. */
+    public IntStream positions() {
+        return IntStream.range(0, to.length);
+    }
+
+    /**
+     * The chunks at some ascending positions.
+     *
+     * @param share gives the object to keep for the text of a series
+     */
+    public List<Entry> entries(IntStream positions, UnaryOperator<String> share) {
+        List<Entry> entries = new ArrayList<>();
+        String series = BEFORE_FIRST.series;
+        int text = -1;
+        for (int i : positions.toArray()) {
+            if (nameAt[i] != text) {
+                text = nameAt[i];
+                series = share.apply(new ByteReader(names, text).text());
+            }
+            entries.add(new Entry(
+                    series,
+                    firstMs[i],
+                    lastMs[i],
+                    hasDetails.get(i),
+                    page[i],
+                    from(i),
+                    to[i],
+                    summariesFrom(i),
+                    summariesTo[i]));
+        }
         return entries;
+    }
+
+    /** The approximate size in memory. */
+    public int memoryBytes() {
+        return names.length + CHUNK_BYTES * to.length;
     }
 
     /** As {@link #ends(List, int)} for all chunks, wanted or not. */

@@ -4,8 +4,10 @@ import io.slipway.pipeline.timeseries.model.Chunk;
 import io.slipway.pipeline.timeseries.model.Points;
 import io.slipway.pipeline.timeseries.model.Summary;
 import java.lang.ref.SoftReference;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
@@ -27,10 +29,17 @@ public final class BlockReader {
         }
     }
 
-    private final BlockIndex index;
+    /**
+     * The points of a page from its first selected chunk to its last.
+     *
+     * @param ends for each chunk of the page, the index after its last point
+     */
+    private record Span(int[] ends, int from, int to) {}
+
+    private final NavigableMap<Integer, Span> spans = new TreeMap<>();
     private final Parts parts;
     private final int pagesAtOnce;
-    private final List<BlockIndex.Entry> selected = new ArrayList<>();
+    private final List<BlockIndex.Entry> selected;
     private List<Integer> fetchedNumbers = List.of();
     private List<byte[]> fetched = List.of();
     private SoftReference<@Nullable Points> unpacked = new SoftReference<>(null);
@@ -38,13 +47,23 @@ public final class BlockReader {
     private SoftReference<byte @Nullable []> summaries = new SoftReference<>(null);
     private int next;
 
-    public BlockReader(BlockIndex index, Parts parts, Predicate<BlockIndex.Entry> filter, int pagesAtOnce) {
-        this.index = index;
+    /** @param entries some of the index, in their order */
+    public BlockReader(
+            BlockIndex index,
+            List<BlockIndex.Entry> entries,
+            Parts parts,
+            Predicate<BlockIndex.Entry> filter,
+            int pagesAtOnce) {
         this.parts = parts;
         this.pagesAtOnce = pagesAtOnce;
-        for (BlockIndex.Entry entry : index.entries()) {
-            if (filter.test(entry)) {
-                selected.add(entry);
+        selected = entries.stream().filter(filter).toList();
+        for (int first = 0, last = 0; last < selected.size(); last++) {
+            BlockIndex.Entry entry = selected.get(last);
+            if (last + 1 == selected.size() || selected.get(last + 1).page() != entry.page()) {
+                spans.put(
+                        entry.page(),
+                        new Span(index.ends(entry.page()), selected.get(first).from(), entry.to()));
+                first = last + 1;
             }
         }
     }
@@ -54,24 +73,23 @@ public final class BlockReader {
         return next < selected.size() ? new Stored(selected.get(next++)) : null;
     }
 
-    private Points page(int number) {
+    private Points pointsOf(BlockIndex.Entry chunk) {
+        int number = chunk.page();
+        Span span = Objects.requireNonNull(spans.get(number));
         Points points = unpackedNumber == number ? unpacked.get() : null;
         if (points == null) {
             if (!fetchedNumbers.contains(number)) {
-                List<Integer> numbers = selected.stream()
-                        .map(BlockIndex.Entry::page)
-                        .filter(page -> page >= number)
-                        .distinct()
+                List<Integer> numbers = spans.tailMap(number).keySet().stream()
                         .limit(pagesAtOnce)
                         .toList();
                 fetched = parts.read(numbers);
                 fetchedNumbers = numbers;
             }
-            points = Page.read(fetched.get(fetchedNumbers.indexOf(number)), index.ends(number));
+            points = Page.read(fetched.get(fetchedNumbers.indexOf(number)), span.ends, span.from, span.to);
             unpacked = new SoftReference<>(points);
             unpackedNumber = number;
         }
-        return points;
+        return points.slice(chunk.from() - span.from, chunk.to() - span.from);
     }
 
     private byte[] summaries() {
@@ -117,7 +135,7 @@ public final class BlockReader {
 
         @Override
         public Points points() {
-            return page(entry.page()).slice(entry.from(), entry.to());
+            return pointsOf(entry);
         }
 
         @Override

@@ -38,6 +38,15 @@ public final class ByteReader {
         }
     }
 
+    /** How many counts it has left, if it has nothing else. */
+    int countsLeft() {
+        int counts = 0;
+        for (int i = at; i < bytes.length; i++) {
+            counts += bytes[i] >= 0 ? 1 : 0;
+        }
+        return counts;
+    }
+
     /** A count that fits an int. */
     public int size() {
         return Math.toIntExact(count());

@@ -70,29 +70,31 @@ final class Column {
         return Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
     }
 
-    static long[] read(int[] ends, ByteReader in) {
+    /** The numbers of consecutive chunks, which are at {@code from} to {@code to}, exclusive. */
+    static long[] read(int[] ends, int from, int to, ByteReader in) {
         var starts = new ByteReader(in.compressed());
-        var numbers = new long[ends[ends.length - 1]];
+        var numbers = new long[to - from];
         int width = in.size();
         for (int place = 0; place < width; place++) {
-            addBytes(numbers, in.compressed(), 8 * place);
+            addBytes(numbers, in.compressed(), from, 8 * place);
         }
         long first = 0;
-        int from = 0;
-        for (int to : ends) {
+        for (int chunk = 0, start = 0; start < to; start = ends[chunk++]) {
             first += starts.signed();
-            numbers[from] = first;
-            if (to - from > 1) {
-                expand(numbers, from, to, starts.count(), starts.signed());
+            boolean hasSteps = ends[chunk] - start > 1;
+            long unit = hasSteps ? starts.count() : 0;
+            long typical = hasSteps ? starts.signed() : 0;
+            if (start >= from) {
+                numbers[start - from] = first;
+                expand(numbers, start - from, ends[chunk] - from, unit, typical);
             }
-            from = to;
         }
         return numbers;
     }
 
-    private static void addBytes(long[] numbers, byte[] bytes, int shift) {
+    private static void addBytes(long[] numbers, byte[] bytes, int from, int shift) {
         for (int i = 0; i < numbers.length; i++) {
-            numbers[i] |= (bytes[i] & 0xFFL) << shift;
+            numbers[i] |= (bytes[from + i] & 0xFFL) << shift;
         }
     }
 

@@ -72,22 +72,28 @@ public final class Page {
         return true;
     }
 
-    /** The points of all chunks, one after the other. */
-    static Points read(byte[] page, int[] ends) {
+    /** The points of consecutive chunks, which are at {@code from} to {@code to}, exclusive. */
+    static Points read(byte[] page, int[] ends, int from, int to) {
         var in = new ByteReader(page);
-        long[] times = Column.read(ends, in);
+        long[] times = Column.read(ends, from, to, in);
         byte[] places = in.compressed();
-        long[] numbers = Column.read(ends, in);
+        long[] numbers = Column.read(ends, from, to, in);
         var values = new double[numbers.length];
-        for (int chunk = 0; chunk < ends.length; chunk++) {
-            toValues(numbers, chunk == 0 ? 0 : ends[chunk - 1], ends[chunk], places[chunk], values);
+        for (int chunk = 0, start = from; start < to; chunk++) {
+            if (ends[chunk] > start) {
+                toValues(numbers, start - from, ends[chunk] - from, places[chunk], values);
+                start = ends[chunk];
+            }
         }
-        long[] wholes = in.flag() ? Column.read(ends, in) : null;
+        long[] wholes = in.flag() ? Column.read(ends, from, to, in) : null;
         if (!in.flag()) {
             return new Points(times, values, wholes, null, null);
         }
-        long[] versions = Column.read(ends, in);
+        long[] versions = Column.read(ends, from, to, in);
         var texts = new ByteReader(in.compressed());
+        for (int skipped = 0; skipped < from; skipped++) {
+            texts.skipText();
+        }
         var details = new String[times.length];
         Arrays.setAll(details, i -> texts.text());
         return new Points(times, values, wholes, details, versions);

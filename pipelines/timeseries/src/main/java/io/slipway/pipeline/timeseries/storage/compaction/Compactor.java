@@ -38,22 +38,34 @@ public final class Compactor {
     /** A segment with less is always rewritten. */
     private static final long TINY_WEIGHT = 64 * 1024;
 
+    /** Live points stay in the cache of queries, unless they are merged with more than so many times their weight. */
+    private static final int MAX_CACHED_MERGE = 4;
+
     private static final int PAGES_AT_ONCE = 32;
 
     private final ChunkTables tables;
     private final SharedReader shared;
     private final SegmentReader segments;
+    private final SegmentReader queries;
     private final InstantSource clock;
     private final LongSupplier ids;
     private final long maxWeight;
 
     /**
+     * @param queries the reader of this process's queries
      * @param ids random numbers
      * @param maxWeight how much of the log it holds in memory
      */
-    public Compactor(ChunkTables tables, SharedReader shared, InstantSource clock, LongSupplier ids, long maxWeight) {
+    public Compactor(
+            ChunkTables tables,
+            SharedReader shared,
+            SegmentReader queries,
+            InstantSource clock,
+            LongSupplier ids,
+            long maxWeight) {
         this.tables = tables;
         this.shared = shared;
+        this.queries = queries;
         this.clock = clock;
         this.ids = ids;
         this.maxWeight = maxWeight;
@@ -118,7 +130,10 @@ public final class Compactor {
                 changes.hasDeletions() ? before : worthMerging(before, changes.weight(), GROWTH, maxRewritten);
         long from = merged.isEmpty() ? gap.from() : merged.get(0).versions().from();
         var versions = new Versions(from, changes.versions().to());
-        boolean written = write(manifest, versions, () -> changes.over(read(manifest, merged)));
+        boolean cached = !changes.areFromTables()
+                && merged.stream().mapToLong(one -> one.content().weight()).sum()
+                        <= MAX_CACHED_MERGE * changes.weight();
+        boolean written = write(manifest, versions, cached, () -> changes.over(read(manifest, merged)));
         return !written || versions.to() < Math.min(gap.to(), sealed) || before.size() + 1 < layers.size();
     }
 
@@ -138,6 +153,7 @@ public final class Compactor {
                     new Versions(
                             merged.get(0).versions().from(),
                             merged.get(merged.size() - 1).versions().to()),
+                    false,
                     () -> read(manifest, merged));
         }
     }
@@ -172,8 +188,8 @@ public final class Compactor {
     }
 
     /** Returns false and discards the segment if the bucket may have been {@code ChunkStorage.clear} since. */
-    private boolean write(Manifest manifest, Versions versions, Supplier<Cursor> points) {
-        Segment ready = prepare(manifest, versions, points);
+    private boolean write(Manifest manifest, Versions versions, boolean cached, Supplier<Cursor> points) {
+        Segment ready = prepare(manifest, versions, cached, points);
         Manifest now = tables.manifest(manifest.track(), manifest.bucket());
         boolean current = manifest.firstSegments().containsAll(now.firstSegments());
         tables.save(manifest.track(), manifest.bucket(), current ? ready : ready.in(Segment.State.DISCARDED));
@@ -185,21 +201,31 @@ public final class Compactor {
      * are read, so that deletions know of it and a crash leaves no block unknown.
      */
     public Segment prepare(Manifest manifest, Versions versions, Supplier<Cursor> points) {
+        return prepare(manifest, versions, false, points);
+    }
+
+    private Segment prepare(Manifest manifest, Versions versions, boolean cached, Supplier<Cursor> points) {
         var id = new UUID(clock.millis() * 1000, ids.getAsLong());
         var begun = new Segment(id, versions, Segment.State.WRITING, clock.millis(), Segment.Content.NONE);
         tables.save(manifest.track(), manifest.bucket(), begun);
         try {
-            return writeBlocks(id, versions, points);
+            return writeBlocks(id, versions, cached, points);
         } catch (RuntimeException e) {
             tables.save(manifest.track(), manifest.bucket(), begun.in(Segment.State.DISCARDED));
             throw e;
         }
     }
 
-    private Segment writeBlocks(UUID id, Versions versions, Supplier<Cursor> points) {
+    private Segment writeBlocks(UUID id, Versions versions, boolean cached, Supplier<Cursor> points) {
         int[] blocks = {0};
         var times = new LongSummaryStatistics();
-        var writer = new BlockWriter(true, parts -> tables.writeBlock(id, blocks[0]++, parts));
+        var writer = new BlockWriter(true, parts -> {
+            tables.writeBlock(id, blocks[0], parts);
+            if (cached) {
+                queries.keep(id, blocks[0], parts);
+            }
+            blocks[0]++;
+        });
         for (Cursor chunks = points.get(); chunks.hasNext(); ) {
             Chunk chunk = chunks.next();
             times.accept(chunk.firstMs());

@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.storage.head;
 
 import io.slipway.pipeline.timeseries.model.ByteKeys;
+import io.slipway.pipeline.timeseries.model.Listed;
 import io.slipway.pipeline.timeseries.model.Selection;
 import io.slipway.pipeline.timeseries.model.TagFilter;
 import io.slipway.pipeline.timeseries.storage.index.SeriesFilter;
@@ -15,6 +16,8 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.IntConsumer;
+import org.roaringbitmap.buffer.BufferBitSetUtil;
+import org.roaringbitmap.buffer.ImmutableRoaringBitmap;
 
 /**
  * Numbers the series of the shared log from 0, for all tracks together. It indexes them when a query first needs that,
@@ -81,6 +84,20 @@ final class SeriesIds {
             last = found;
         }
         return found.ids::get;
+    }
+
+    /** Adds the names or values of some series: from the indexes, unless these have more values than that. */
+    void list(BitSet series, Listed listed) {
+        ImmutableRoaringBitmap among = BufferBitSetUtil.bitmapOf(series);
+        if (among.isEmpty() || !listed.isNew(List.of(this, among))) {
+            return;
+        }
+        List<TagIndex> all = indexes();
+        if (all.stream().mapToInt(index -> index.count(listed.listing())).sum() < among.getCardinality()) {
+            all.forEach(index -> index.list(among, listed));
+        } else {
+            series.stream().mapToObj(texts()).forEach(listed::addSeries);
+        }
     }
 
     private synchronized int count() {

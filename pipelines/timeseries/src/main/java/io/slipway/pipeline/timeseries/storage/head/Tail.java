@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.storage.head;
 
+import io.slipway.pipeline.timeseries.model.Listed;
 import io.slipway.pipeline.timeseries.model.Value;
 import io.slipway.pipeline.timeseries.storage.index.SeriesFilter;
 import io.slipway.pipeline.timeseries.storage.tables.Versions;
@@ -7,7 +8,6 @@ import io.slipway.pipeline.timeseries.storage.wal.SharedEntries;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -154,8 +154,8 @@ public final class Tail {
             return Value.ofBits((knownSeries[point] & 1) == 1, knownValues[point]);
         }
 
-        /** Passes each series of its points once. */
-        public void forEachSeries(Consumer<String> found) {
+        /** Adds the names or values of the series of its points. */
+        public void list(Listed listed) {
             var present = new BitSet();
             for (int run : selected) {
                 for (int i = start(run), end = start(run + 1); i < end; i++) {
@@ -164,7 +164,7 @@ public final class Tail {
                     }
                 }
             }
-            present.stream().mapToObj(ids.texts()).forEach(found);
+            ids.list(present, listed);
         }
     }
 }

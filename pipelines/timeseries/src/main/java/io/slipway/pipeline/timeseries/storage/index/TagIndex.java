@@ -1,9 +1,11 @@
 package io.slipway.pipeline.timeseries.storage.index;
 
+import io.slipway.pipeline.timeseries.model.Listed;
 import io.slipway.pipeline.timeseries.model.Listing;
 import io.slipway.pipeline.timeseries.model.TagFilter;
 import io.slipway.pipeline.timeseries.model.Tags;
 import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
-import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.roaringbitmap.buffer.BufferFastAggregation;
 import org.roaringbitmap.buffer.ImmutableRoaringBitmap;
 import org.roaringbitmap.buffer.MutableRoaringBitmap;
@@ -85,28 +87,39 @@ public final class TagIndex {
         return accepted.size() == 1 ? accepted.get(0) : BufferFastAggregation.or(accepted.iterator());
     }
 
-    /** Passes the names or values of the series that match. */
-    public void list(TagFilter filter, Listing listing, Consumer<String> found) {
-        ImmutableRoaringBitmap among = select(filter);
-        if (among.isEmpty()) {
+    /** Adds the names or values of some series. Numbers of other indexes are ignored. */
+    public void list(ImmutableRoaringBitmap among, Listed listed) {
+        int count = ImmutableRoaringBitmap.andCardinality(among, all);
+        if (count == 0) {
             return;
         }
-        if (listing.tag() == null) {
-            found.accept(Listing.SOME_SERIES);
-            tags.forEach((tag, values) -> {
+        String tag = listed.listing().tag();
+        if (tag == null) {
+            listed.found().add(Listing.SOME_SERIES);
+            tags.forEach((name, values) -> {
                 if (ImmutableRoaringBitmap.intersects(values.anyValue, among)) {
-                    found.accept(tag);
+                    listed.found().add(name);
                 }
             });
             return;
         }
-        Values values = tags.get(listing.tag());
-        boolean everyValue = among.getCardinality() == all.getCardinality();
-        for (int i = 0; values != null && i < values.size(); i++) {
-            if (everyValue || ImmutableRoaringBitmap.intersects(values.series(i), among)) {
-                found.accept(values.get(i));
-            }
+        Values values = tags.get(tag);
+        if (values == null) {
+            return;
         }
+        if (count < all.getCardinality()) {
+            IntStream.range(0, values.size())
+                    .filter(i -> ImmutableRoaringBitmap.intersects(values.series(i), among))
+                    .forEach(i -> listed.found().add(values.get(i)));
+        } else if (listed.isNew(List.of(values.texts, IntBuffer.wrap(values.textStarts)))) {
+            listed.found().addAll(values);
+        }
+    }
+
+    /** How many names or values {@link #list} has to look at. */
+    public int count(Listing listing) {
+        Values values = tags.get(listing.tag());
+        return listing.tag() == null ? tags.size() : values == null ? 0 : values.size();
     }
 
     /** The approximate size in memory. */

@@ -2,7 +2,7 @@ package io.slipway.pipeline.timeseries.storage.segments;
 
 import io.slipway.pipeline.timeseries.model.Chunk;
 import io.slipway.pipeline.timeseries.model.Cursor;
-import io.slipway.pipeline.timeseries.model.Listing;
+import io.slipway.pipeline.timeseries.model.Listed;
 import io.slipway.pipeline.timeseries.model.Selection;
 import io.slipway.pipeline.timeseries.model.StoreException;
 import io.slipway.pipeline.timeseries.model.TagFilter;
@@ -20,9 +20,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Consumer;
-import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.buffer.ImmutableRoaringBitmap;
 
@@ -39,6 +39,7 @@ public final class SegmentReader {
 
     private static final int GROUP_BLOCKS = TagIndex.MAX_SERIES / BlockWriter.BLOCK_CHUNKS;
     private static final int TAG_INDEX = -1;
+    private static final int UNPACKED_INDEX = -2;
 
     /**
      * The index of a group of blocks, whose chunks are numbered in their order.
@@ -61,10 +62,20 @@ public final class SegmentReader {
         return new Cursor(new Search(manifest, segment, filter, pagesAtOnce));
     }
 
-    /** Passes the names or values of the tags of the series that match. */
-    public void list(Manifest manifest, Segment segment, TagFilter filter, Listing listing, Consumer<String> found) {
+    /** Adds the names or values of the tags of the series that match. */
+    public void list(Manifest manifest, Segment segment, TagFilter filter, Listed listed) {
         for (int first = 0; first < segment.content().blocks(); first += GROUP_BLOCKS) {
-            group(manifest, segment, first).index.list(filter, listing, found);
+            TagIndex index = group(manifest, segment, first).index;
+            index.list(index.select(filter), listed);
+        }
+    }
+
+    /** Keeps a block that this process has written, because queries will soon ask for it. */
+    public void keep(UUID segment, int block, List<byte[]> parts) {
+        for (int part = 0; part < parts.size(); part++) {
+            if (part != BlockIndex.SUMMARIES) { // these are kept unpacked
+                cache.keep(new PartKey(segment, block, part), parts.get(part), parts.get(part).length);
+            }
         }
     }
 
@@ -81,9 +92,8 @@ public final class SegmentReader {
             byte[] part = new Block(manifest, segment, number, false)
                     .read(List.of(BlockIndex.INDEX))
                     .get(0);
-            new BlockIndex(part, position -> true, UnaryOperator.identity())
-                    .entries()
-                    .forEach(entry -> series.add(entry.series()));
+            var index = new BlockIndex(part);
+            index.entries(index.positions(), UnaryOperator.identity()).forEach(entry -> series.add(entry.series()));
             starts.add(series.size());
         }
         var group = new Group(new TagIndex(0, series), starts);
@@ -125,7 +135,8 @@ public final class SegmentReader {
 
         private BlockReader whole(int number) {
             var block = new Block(manifest, segment, number, false);
-            return new BlockReader(block.index(position -> true), block, filter::accepts, pagesAtOnce);
+            BlockIndex index = block.index();
+            return block.reader(index, index.positions(), filter::accepts, pagesAtOnce);
         }
 
         private @Nullable BlockReader matching(int number, TagFilter indexable) {
@@ -143,9 +154,9 @@ public final class SegmentReader {
                 return null;
             }
             var block = new Block(manifest, segment, number, count * FEW_CHUNKS < end - start);
-            return new BlockReader(
-                    block.index(position -> chunks.contains(start + position)),
-                    block,
+            return block.reader(
+                    block.index(),
+                    chunks.selectRange(start, end).stream().map(chunk -> chunk - start),
                     entry -> filter.overlaps(entry.firstMs(), entry.lastMs()),
                     pagesAtOnce);
         }
@@ -155,21 +166,36 @@ public final class SegmentReader {
         private final Manifest manifest;
         private final UUID segment;
         private final int number;
+        private final boolean fewChunks;
         private final boolean keepsPages;
 
         Block(Manifest manifest, Segment segment, int number, boolean fewChunks) {
             this.manifest = manifest;
             this.segment = segment.id();
+            this.fewChunks = fewChunks;
             keepsPages = fewChunks || segment.content().weight() <= SMALL_WEIGHT;
             this.number = number;
         }
 
         /**
-         * The index is kept as it is stored, which takes a tenth of the memory or less. Its texts are interned, because
-         * each bucket repeats the series of the others.
+         * The index is kept as it is stored, which takes a tenth of the memory or less. For a few chunks it is also kept
+         * unpacked, because unpacking would cost more than reading these.
          */
-        BlockIndex index(IntPredicate wanted) {
-            return new BlockIndex(read(List.of(BlockIndex.INDEX), true).get(0), wanted, String::intern);
+        BlockIndex index() {
+            var key = new PartKey(segment, number, UNPACKED_INDEX);
+            if (cache.find(key) instanceof BlockIndex cached) {
+                return cached;
+            }
+            var index = new BlockIndex(read(List.of(BlockIndex.INDEX), true).get(0));
+            if (fewChunks) {
+                cache.keep(key, index, index.memoryBytes());
+            }
+            return index;
+        }
+
+        /** Texts are interned, because each bucket repeats the series of the others. */
+        BlockReader reader(BlockIndex index, IntStream positions, Predicate<BlockIndex.Entry> filter, int pagesAtOnce) {
+            return new BlockReader(index, index.entries(positions, String::intern), this, filter, pagesAtOnce);
         }
 
         @Override

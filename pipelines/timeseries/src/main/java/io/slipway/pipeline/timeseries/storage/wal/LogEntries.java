@@ -63,9 +63,13 @@ public final class LogEntries {
         while (in.hasMore()) {
             parts.add(in.bytes());
         }
-        var index = new BlockIndex(parts.get(BlockIndex.INDEX), position -> true, UnaryOperator.identity());
+        var index = new BlockIndex(parts.get(BlockIndex.INDEX));
         var block = new BlockReader(
-                index, numbers -> numbers.stream().map(parts::get).toList(), filter::accepts, 1);
+                index,
+                index.entries(index.positions(), UnaryOperator.identity()),
+                numbers -> numbers.stream().map(parts::get).toList(),
+                filter::accepts,
+                1);
         for (Chunk chunk = block.next(); chunk != null; chunk = block.next()) {
             chunks.accept(chunk);
         }

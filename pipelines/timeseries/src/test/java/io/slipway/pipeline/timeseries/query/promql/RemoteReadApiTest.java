@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.slipway.pipeline.timeseries.http.Request;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.xerial.snappy.Snappy;
@@ -43,6 +45,21 @@ class RemoteReadApiTest {
 
         assertThat(status(query(0, "temp"))).isEqualTo(200);
         assertThat(status(query(0, "temp").concat(query(2, "t.*")))).isEqualTo(422);
+    }
+
+    private String answer(ByteString message) throws IOException {
+        var body = new ByteArrayOutputStream();
+        api.respond(request(message)).body().writeTo(body);
+        return Snappy.uncompressString(body.toByteArray(), StandardCharsets.ISO_8859_1);
+    }
+
+    @Test
+    void aSimilarTagOfAnotherMetricRenamesNoLabel() throws IOException {
+        store.add("calls", 1, Map.of("service.name", "shop"));
+        store.add("other", 1, Map.of("service_name", "shop"));
+
+        assertThat(answer(query(0, "calls"))).contains("service_name").doesNotContain("U__");
+        assertThat(answer(query(2, "calls|other"))).contains("service_name", "U__service_2e_name");
     }
 
     @Test
