@@ -14,7 +14,9 @@ import io.slipway.pipeline.timeseries.model.Track;
 import io.slipway.pipeline.timeseries.model.Value;
 import io.slipway.pipeline.timeseries.storage.compaction.Upkeep;
 import io.slipway.pipeline.timeseries.storage.tables.ChunkTables;
+import io.slipway.pipeline.timeseries.storage.tables.Manifest;
 import io.slipway.pipeline.timeseries.storage.tables.RowStorage;
+import io.slipway.pipeline.timeseries.storage.tables.Segment;
 import io.slipway.pipeline.timeseries.storage.tables.StorageFormat;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.MemoryTables;
@@ -37,6 +39,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -80,6 +83,13 @@ class StoragePropertyTest {
                 succeeds(upkeep::run);
                 succeeds(() -> upkeep.spreadLog(() -> random.nextInt(10) == 0));
                 inUpkeep = false;
+            }
+        }
+
+        /** Makes a round between two steps of a request. It must remove nothing: its notice would wait for these. */
+        void compactMeanwhile() {
+            if (!inUpkeep && manifests().noneMatch(StoragePropertyTest::hasGarbage)) {
+                calmly(() -> succeeds(chunks.upkeep(Duration.ZERO, Duration.ofDays(1))::compactSharedLog));
             }
         }
     }
@@ -139,11 +149,29 @@ class StoragePropertyTest {
         assertThat(upkeep.unsettled()).isZero();
         assertThat(tables.blockCount())
                 .as("no block is left behind")
-                .isEqualTo(tables.tracks().keySet().stream()
-                        .flatMap(track -> tables.manifests(track).stream())
+                .isEqualTo(manifests()
                         .flatMap(manifest -> manifest.segments().stream())
                         .mapToInt(segment -> segment.content().blocks())
                         .sum());
+    }
+
+    private Stream<Manifest> manifests() {
+        return tables.tracks().keySet().stream().flatMap(track -> tables.manifests(track).stream());
+    }
+
+    private static boolean hasGarbage(Manifest manifest) {
+        return manifest.segments().stream()
+                .anyMatch(one -> one.state() == Segment.State.DISCARDED
+                        || manifest.segments().stream().anyMatch(other -> other.isFinal() && other.replaces(one)));
+    }
+
+    private void calmly(Runnable work) {
+        calm = true;
+        try {
+            work.run();
+        } finally {
+            calm = false;
+        }
     }
 
     private void act() {
@@ -153,7 +181,9 @@ class StoragePropertyTest {
         free.removeAll(series);
         if (series.isEmpty()) {
             succeeds(this::writeBusySeries);
-            succeeds(this::writeOthers);
+            if (!succeeds(this::writeOthers) && depth == 0) {
+                calmly(this::compareProcesses);
+            }
             program().keepUp();
             succeeds(() -> compareOthers(program()));
         } else if (choice < 9) {
@@ -204,12 +234,26 @@ class StoragePropertyTest {
         assertThat(source.metricNames()).contains("n", "o");
         for (Track track : OTHERS) {
             var missing = (BitSet) expected.clone();
-            source.scan(track, Selection.ALL).forEach((tags, chunk) -> {
-                Points points = chunk.points();
-                IntStream.range(0, points.size()).forEach(i -> missing.clear((int) points.number(i)));
-            });
+            missing.andNot(points(source, track));
             assertThat(missing).as(track.toString()).isEqualTo(new BitSet());
         }
+    }
+
+    /** A write that has failed may be stored or not, but its writer must see the same as all others. */
+    private void compareProcesses() {
+        assertThat(programs.stream()
+                        .map(one -> points(one.chunks, OTHERS.get(0)))
+                        .distinct())
+                .hasSizeLessThan(2);
+    }
+
+    private static BitSet points(PointSource source, Track track) {
+        var found = new BitSet();
+        source.scan(track, Selection.ALL).forEach((tags, chunk) -> {
+            Points points = chunk.points();
+            IntStream.range(0, points.size()).forEach(i -> found.set((int) points.number(i)));
+        });
+        return found;
     }
 
     private void change(Consumer<Storage> change) {
@@ -270,6 +314,9 @@ class StoragePropertyTest {
                         disturb(program);
                         Object result = method.invoke(real, arguments);
                         disturb(program);
+                        if (!calm && converted && method.getName().equals("state") && random.nextInt(40) == 0) {
+                            program.compactMeanwhile();
+                        }
                         return result;
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
