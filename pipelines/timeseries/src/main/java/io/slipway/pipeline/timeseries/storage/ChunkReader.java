@@ -127,7 +127,7 @@ record ChunkReader(SharedReader shared, LogView view, SegmentReader segments, bo
                     sources.add(list(changes.over(Cursor.of(List.of())), listing));
                 }
             }
-            return sources;
+            return List.copyOf(sources);
         }
 
         private static Consumer<Listed> list(Cursor chunks, Listing listing) {

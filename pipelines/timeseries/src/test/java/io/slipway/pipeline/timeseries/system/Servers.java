@@ -60,7 +60,7 @@ public final class Servers implements AutoCloseable {
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
             return context.getRoot()
                     .getStore(ExtensionContext.Namespace.GLOBAL)
-                    .getOrComputeIfAbsent(Servers.class, key -> new Servers(), Servers.class);
+                    .computeIfAbsent(Servers.class, key -> new Servers(), Servers.class);
         }
     }
 }

@@ -34,8 +34,9 @@ final class SpreadLog {
               WHERE metric = '' AND ends = false AND bucket = ? AND segment = ?;
             APPLY BATCH""";
 
-    private static final String READ =
-            "SELECT version, entry FROM %s.shared_log WHERE writer = ? AND stripe = ? AND version >= ? AND version <= ?";
+    private static final String READ = """
+            SELECT version, entry FROM %s.shared_log
+            WHERE writer = ? AND stripe = ? AND version >= ? AND version <= ?""";
 
     private record Next(Row row, Iterator<Row> later) {}
 

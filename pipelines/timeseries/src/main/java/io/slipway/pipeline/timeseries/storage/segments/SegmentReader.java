@@ -178,8 +178,8 @@ public final class SegmentReader {
         }
 
         /**
-         * The index is kept as it is stored, which takes a tenth of the memory or less. For a few chunks it is also kept
-         * unpacked, because unpacking would cost more than reading these.
+         * The index is kept as it is stored, which takes a tenth of the memory or less. For a few chunks it is also
+         * kept unpacked, because unpacking would cost more than reading these.
          */
         BlockIndex index() {
             var key = new PartKey(segment, number, UNPACKED_INDEX);
