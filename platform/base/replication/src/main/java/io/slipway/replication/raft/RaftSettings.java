@@ -113,7 +113,7 @@ final class RaftSettings {
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, true);
         GrpcConfigKeys.Server.setAsyncRequestThreadPoolCached(properties, false);
         GrpcConfigKeys.Server.setAsyncRequestThreadPoolSize(properties, 1);
-        // no own threads: those wait for two seconds of silence before they end, gRPC's shared ones do not
+        // Ratis' own event loops would wait for two seconds of silence before they end; see ServerEventLoops.
         GrpcConfigKeys.Server.setBossGroupSize(properties, 0);
         GrpcConfigKeys.Server.setWorkerGroupSize(properties, 0);
         GrpcConfigKeys.Client.setWorkerGroupSize(properties, 0);

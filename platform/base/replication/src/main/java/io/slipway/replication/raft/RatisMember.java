@@ -69,7 +69,11 @@ final class RatisMember implements AutoCloseable {
     /** How often to check whether a close has reached the point where Ratis' writer can be woken. */
     private static final long CLOSE_LOOK_MS = 2;
 
+    /** How long gRPC gets to close its connections by itself. */
+    private static final long CONNECTIONS_TIMEOUT_MS = 1_000;
+
     private final RaftServer server;
+    private final ServerEventLoops loops;
     private final RaftGroupId group;
     private final RatisStateMachine machine;
     private final FollowerContacts contacts;
@@ -78,8 +82,14 @@ final class RatisMember implements AutoCloseable {
     private volatile boolean begun;
 
     private RatisMember(
-            RaftServer server, RaftGroupId group, RatisStateMachine machine, FollowerContacts contacts, boolean begun) {
+            RaftServer server,
+            ServerEventLoops loops,
+            RaftGroupId group,
+            RatisStateMachine machine,
+            FollowerContacts contacts,
+            boolean begun) {
         this.server = server;
+        this.loops = loops;
         this.contacts = contacts;
         this.begun = begun;
         this.group = group;
@@ -104,7 +114,9 @@ final class RatisMember implements AutoCloseable {
         Parameters parameters = new Parameters();
         FollowerContacts contacts = new FollowerContacts();
         GrpcRpc.reportTo(parameters, contacts);
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, services);
+        ServerEventLoops loops = new ServerEventLoops();
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters, (server, types) -> services.customize(loops.customize(server, types), types));
         config.tls().ifPresent(tls -> GrpcConfigKeys.TLS.setConf(parameters, tls.ratis()));
         RaftServer.Builder server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(config.self()))
@@ -115,7 +127,12 @@ final class RatisMember implements AutoCloseable {
         if (begins) {
             server.setGroup(group(config));
         }
-        return new RatisMember(server.build(), group(config.cluster()), machine, contacts, begins);
+        try {
+            return new RatisMember(server.build(), loops, group(config.cluster()), machine, contacts, begins);
+        } catch (IOException | RuntimeException e) {
+            loops.close();
+            throw e;
+        }
     }
 
     private static RaftGroup group(RaftLogConfig config) {
@@ -384,7 +401,7 @@ final class RatisMember implements AutoCloseable {
     public void close() throws IOException {
         CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
         RaftLog.daemon("log-close", () -> {
-                    try {
+                    try (loops) {
                         server.close();
                         closed.complete(null);
                     } catch (IOException | RuntimeException e) {
@@ -392,13 +409,16 @@ final class RatisMember implements AutoCloseable {
                     }
                 })
                 .start();
-        while (true) {
+        for (long waitedMs = 0; ; waitedMs += CLOSE_LOOK_MS) {
             try {
                 closed.get(CLOSE_LOOK_MS, TimeUnit.MILLISECONDS);
                 return;
             } catch (TimeoutException e) {
                 if (isLogClosed()) {
                     machine.wakeSegmentWriter();
+                }
+                if (waitedMs >= CONNECTIONS_TIMEOUT_MS) {
+                    loops.closeConnections();
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
