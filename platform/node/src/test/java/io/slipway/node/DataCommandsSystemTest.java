@@ -46,7 +46,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code slipway volume} and {@code port-forward} as a developer, through a follower, with TLS and real tasks. */
+/**
+ * {@code slipway volume} and {@code port-forward} as a developer, through a follower, with TLS and real tasks.
+ */
 @LongTest(guards = {"volumes", "output"})
 @SystemTest
 class DataCommandsSystemTest extends TlsCluster {
@@ -262,7 +264,7 @@ class DataCommandsSystemTest extends TlsCluster {
         }
         assertThatThrownBy(() -> new SlipwayClient(door(stranger))
                         .volumes()
-                        .backup(new Volumes.Volume(own.json().with("app", "/bank")), true))
+                        .backup(own.json().with("app", "/bank").as(Volumes.Volume.class), true))
                 .hasMessageContaining("has no volume");
         run(developer, 0, "volume export /shop/own ^/own.tgz --live");
         assertThat(used("/shop/own").task()).isEqualTo(own.task());

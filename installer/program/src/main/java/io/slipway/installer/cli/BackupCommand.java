@@ -6,7 +6,6 @@ import io.slipway.cli.command.BackupReport;
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.Backups;
 import io.slipway.client.ClientException;
-import io.slipway.client.json.Json;
 import io.slipway.installer.rollout.BackupFolder;
 import io.slipway.installer.state.BackedUpFiles;
 import java.util.Optional;
@@ -36,12 +35,12 @@ final class BackupCommand extends HostsCommand {
         super(context);
     }
 
-    private void warn(BackupFolder folder, String before, Json status) {
-        String location = status.at("schedule", "to").text("");
+    private void warn(BackupFolder folder, String before, Backups.Status status) {
+        String location = status.schedule().map(Backups.Schedule::to).orElse("");
         if (!before.isEmpty() && !before.equals(location)) {
             terminal().note("note: " + before + " gets no more backups; its files stay");
         }
-        folder.warning(location, status.at("last", "name").text(""))
+        folder.warning(location, status.last().map(Backups.File::name).orElse(""))
                 .ifPresent(why -> terminal().note("warning: " + why));
     }
 
@@ -54,7 +53,7 @@ final class BackupCommand extends HostsCommand {
             BackedUpFiles files = session.backedUpFiles();
             Backups backups =
                     session.cluster().answering(session.inventory().masters()).backups();
-            Optional<String> key = backups.status().at("schedule", "key").text();
+            Optional<String> key = backups.status().schedule().map(Backups.Schedule::key);
             if (!options.hasKey() && key.isPresent() && !key.equals(files.key().map(SealingKey::id))) {
                 throw CommandException.usage("the installer does not know the key " + key.get()
                         + " of the backups; name its file in --key-file");
@@ -65,7 +64,8 @@ final class BackupCommand extends HostsCommand {
             }
             BackupFolder folder = new BackupFolder(session.running());
             folder.create(given("--to", ""));
-            String before = backups.status().at("schedule", "to").text("");
+            String before =
+                    backups.status().schedule().map(Backups.Schedule::to).orElse("");
             options.apply(backups, terminal()).ifPresent(files::useKey);
             files.send(backups);
             new BackupReport(terminal(), json()).run(backups);

@@ -5,6 +5,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.TokenTerms;
 import io.slipway.client.ClientException;
 import io.slipway.client.JoinToken;
+import io.slipway.client.Network;
 import io.slipway.client.ReusableToken;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
@@ -130,10 +131,10 @@ final class CloudInitCommand extends HostsCommand {
         List<String> masters = inventory.masters().stream()
                 .map(master -> KnownAddresses.node(session.state(), master).address())
                 .toList();
-        Json network = client.network().status();
+        Network.Status network = client.network().status();
         Optional<JoinOrder.Tunnel> tunnel = Optional.of(
-                        network.get("wireguard").flag(false) ? JoinOrder.Tunnel.WIREGUARD : JoinOrder.Tunnel.VXLAN)
-                .filter(any -> network.get("containers").flag(false));
+                        network.wireguard() ? JoinOrder.Tunnel.WIREGUARD : JoinOrder.Tunnel.VXLAN)
+                .filter(any -> network.containers());
         boolean restic = BackupReport.covered(client.backups()).isPresent();
         return grant -> new JoinOrder(
                 session.state().clusterId().orElseThrow(),

@@ -55,7 +55,7 @@ final class FolderOptions {
     /** Empty if no option is given and nobody is asked. */
     Optional<FirstFolder> answers(InstallerContext context, boolean asks) {
         Map<String, String> bucket = new TreeMap<>();
-        s3.fields().forEach((name, value) -> bucket.put(name, value.text("")));
+        s3.change().json().fields().forEach((name, value) -> bucket.put(name, value.text("")));
         if (asks) {
             domain = ask(context, domain, "Domain of your apps, such as example.com (empty for none)", "");
             team = ask(context, team, "First team", FirstFolder.TEAM);

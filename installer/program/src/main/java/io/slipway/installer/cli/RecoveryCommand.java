@@ -87,7 +87,7 @@ abstract class RecoveryCommand extends HostsCommand {
 
     /** How the options reach the backups. */
     final RestoredSchedule givenAccess() {
-        return new RestoredSchedule(from, s3.fields());
+        return new RestoredSchedule(from, s3.change());
     }
 
     final Optional<BackupKey> key() {

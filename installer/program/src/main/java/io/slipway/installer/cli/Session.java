@@ -52,7 +52,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A run of the installer: the cluster's configuration, the installer's state, and the connections to the hosts. */
+/**
+ * A run of the installer: the cluster's configuration, the installer's state, and the connections to the hosts.
+ */
 final class Session implements AutoCloseable {
     private static final String MASTERS = StateFolder.MASTERS;
     private static final String DISTRIBUTION_PROPERTY = "slipway.dist";
@@ -515,7 +517,7 @@ final class Session implements AutoCloseable {
         try {
             Backups backups = cluster.answering(inventory.masters()).backups();
             backedUpFiles().send(backups);
-            backups.status().at("schedule", "to").text().ifPresent(new BackupFolder(running())::create);
+            backups.status().schedule().map(Backups.Schedule::to).ifPresent(new BackupFolder(running())::create);
         } catch (HostException | ClientException | CredentialsException | RolloutException | StateException e) {
             if (backedUpFiles().key().isPresent()) {
                 note("warning: backups lack the latest files of the installer: " + e.getMessage()

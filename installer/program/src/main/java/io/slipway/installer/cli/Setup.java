@@ -112,14 +112,14 @@ final class Setup {
 
     /** Before the first schedule, which would otherwise be a problem for lack of them. */
     private void sendFiles() {
-        if (client.backups().status().get("schedule").isMissing()) {
+        if (client.backups().status().schedule().isEmpty()) {
             files.backupKey().ifPresent(session.backedUpFiles()::useKey);
             session.backedUpFiles().send(client.backups());
         }
     }
 
     private void backUp() {
-        if (client.backups().status().get("schedule").isObject()
+        if (client.backups().status().schedule().isPresent()
                 && session.state().read(DONE).isEmpty()) {
             session.note("setup: taking the first backup");
             PrintWriter notes = context.terminal().err();

@@ -1,11 +1,11 @@
 package io.slipway.installer.patch;
 
+import io.slipway.client.Alerts;
 import io.slipway.client.Capacity;
 import io.slipway.client.ClientException;
 import io.slipway.client.Master;
 import io.slipway.client.Node;
 import io.slipway.client.SlipwayClient;
-import io.slipway.client.json.Json;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.rollout.KnownAddresses;
@@ -96,10 +96,13 @@ final class PatchedCluster {
 
     /** Holds back the alerts about a host for this time from now. A patch does not depend on it. */
     void silence(HostSpec host, Duration time) {
-        Json fields = Json.object()
-                .with("subject", address(host))
-                .with("seconds", time.toSeconds())
-                .with("reason", "slipway install patch");
+        var fields = new Alerts.SilenceRequest(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(address(host)),
+                Optional.empty(),
+                time.toSeconds(),
+                Optional.of("slipway install patch"));
         try {
             var _ = client().alerts()
                     .silence("patch-" + Sha256.of(address(host)).substring(0, 8), fields);
@@ -183,7 +186,7 @@ final class PatchedCluster {
             return;
         }
         List<String> uneven = ask(host, client -> client.capacity().spread("/")).apps().stream()
-                .filter(app -> !app.state().equals("fixed"))
+                .filter(app -> app.state() != Capacity.AppSpread.State.FIXED)
                 .map(Capacity.AppSpread::id)
                 .filter(apps::contains)
                 .toList();

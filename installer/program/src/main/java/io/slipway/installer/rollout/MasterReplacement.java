@@ -244,8 +244,8 @@ public final class MasterReplacement {
         if (!heard) {
             return Optional.of("it does not respond to the leader");
         }
-        if (came.get().lag().orElse(0) > 0) {
-            return Optional.of("it is " + came.get().lag().orElse(0) + " entries behind");
+        if (came.get().lag().orElse(0L) > 0) {
+            return Optional.of("it is " + came.get().lag().orElse(0L) + " entries behind");
         }
         boolean left = freshId.equals(oldId)
                 || members.stream().noneMatch(one -> one.id().equals(oldId));

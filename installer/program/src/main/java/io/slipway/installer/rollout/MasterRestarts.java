@@ -105,8 +105,8 @@ final class MasterRestarts {
         }
         return setting.cluster().at(master).masters().list().stream()
                 .filter(one -> one.id().equals(master.memberId()))
-                .filter(one -> one.lag().orElse(0) > 0 || one.role().equals("candidate"))
-                .map(one -> master.address() + " is " + one.lag().orElse(0) + " entries behind")
+                .filter(one -> one.lag().orElse(0L) > 0 || one.role().equals("candidate"))
+                .map(one -> master.address() + " is " + one.lag().orElse(0L) + " entries behind")
                 .findFirst();
     }
 

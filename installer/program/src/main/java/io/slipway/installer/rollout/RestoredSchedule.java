@@ -2,9 +2,7 @@ package io.slipway.installer.rollout;
 
 import io.slipway.client.Backups;
 import io.slipway.client.ClientException;
-import io.slipway.client.json.Json;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,25 +12,25 @@ import java.util.Optional;
  * @param from the location that the backup was read from; empty for a file
  * @param given the options for S3, as fields of a schedule
  */
-public record RestoredSchedule(String from, Map<String, Json> given) {
+public record RestoredSchedule(String from, Backups.ScheduleChange given) {
     private static final String OPTIONS = " --s3-endpoint URL --s3-credentials-file FILE";
 
     /** Returns what the operator should know. The masters try a change first, so one that fails does no harm. */
     List<String> update(Backups backups) {
-        Json status;
+        Backups.Status status;
         try {
             status = backups.status();
         } catch (ClientException e) {
-            return given.isEmpty()
+            return given.json().fields().isEmpty()
                     ? List.of()
                     : List.of(unusable("of the schedule", String.valueOf(e.getMessage()), ""));
         }
-        String to = status.at("schedule", "to").text("");
-        if (!to.startsWith("s3://") || status.get("paused").flag(false)) {
+        String to = status.schedule().map(Backups.Schedule::to).orElse("");
+        if (!to.startsWith("s3://") || status.paused()) {
             return List.of();
         }
         boolean elsewhere = from.startsWith("s3://") && !folder(from).equals(folder(to));
-        if (given.isEmpty() || elsewhere) {
+        if (given.json().fields().isEmpty() || elsewhere) {
             return failure(backups::list)
                     .map(why -> unusable("in " + to, why, elsewhere ? " --to " + from : ""))
                     .stream()
@@ -41,7 +39,7 @@ public record RestoredSchedule(String from, Map<String, Json> given) {
         if (isTemporary() && failure(backups::list).isEmpty()) {
             return List.of("The schedule of backups keeps its S3 key, which works; the given one is temporary.");
         }
-        return List.of(failure(() -> backups.schedule(Json.object(given)))
+        return List.of(failure(() -> backups.schedule(given))
                 .map(refusal -> failure(backups::list).isEmpty()
                         ? "The schedule of backups keeps its access to S3, which works. The given one does not work"
                                 + " on the masters: " + refusal
@@ -50,7 +48,7 @@ public record RestoredSchedule(String from, Map<String, Json> given) {
     }
 
     private boolean isTemporary() {
-        return given.getOrDefault("s3Credentials", Json.MISSING).text("").contains("\n");
+        return given.s3Credentials().orElse("").contains("\n");
     }
 
     private static String folder(String address) {

@@ -7,18 +7,21 @@ import io.slipway.client.Machine;
 import io.slipway.client.json.Json;
 import io.slipway.installer.preflight.Finding;
 import io.slipway.installer.preflight.Severity;
+import io.slipway.testing.Responses;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class JoinedMachinesTest {
     private final JoinedMachines joined = new JoinedMachines(
             List.of(
-                    new Machine(json("{'name':'a','state':'active','version':'0.3.0','terms':{'release':'0.3.0-aa'}}")),
-                    new Machine(json("{'name':'by-hand','state':'unreachable','version':'0.3.0'}"))),
-            List.of(new JoinToken(json("{'id':'t1','reusable':{'terms':{'release':'0.3.0-aa'}}}"))));
+                    read(
+                            "{'name':'a','state':'active','version':'0.3.0','terms':{'release':'0.3.0-aa'}}",
+                            Machine.class),
+                    read("{'name':'by-hand','state':'unreachable','version':'0.3.0'}", Machine.class)),
+            List.of(read("{'id':'t1','reusable':{'terms':{'release':'0.3.0-aa'}}}", JoinToken.class)));
 
-    private static Json json(String text) {
-        return Json.parse(text.replace('\'', '"'));
+    private static <T extends Record> T read(String text, Class<T> type) {
+        return Json.parse(Responses.complete(text.replace('\'', '"'), type)).as(type);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.slipway.client.ClientException;
+import io.slipway.client.Network;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpResponse;
@@ -161,7 +162,8 @@ class NetworkSetupTest {
                 Duration.ofSeconds(5),
                 warning -> {});
         return catchThrowableOfType(
-                ClientException.class, () -> client.network().change(Json.object()));
+                ClientException.class,
+                () -> client.network().change(Json.object().as(Network.Update.class)));
     }
 
     @AfterEach

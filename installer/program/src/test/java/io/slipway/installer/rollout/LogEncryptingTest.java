@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.backups.file.LogKeyring;
+import io.slipway.client.Backups;
+import io.slipway.client.json.Json;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.state.SavedLogKeys;
 import io.slipway.installer.state.StateFolder;
@@ -238,7 +240,7 @@ class LogEncryptingTest {
                                 false,
                                 List.of(),
                                 0,
-                                new RestoredSchedule("", Map.of())))
+                                new RestoredSchedule("", Json.object().as(Backups.ScheduleChange.class))))
                 .run(() -> {});
 
         assertThat(m1.read("/var/lib/slipway/master/log/keys"))

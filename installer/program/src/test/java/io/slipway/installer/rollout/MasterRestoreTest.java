@@ -3,6 +3,7 @@ package io.slipway.installer.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.client.Backups;
 import io.slipway.client.json.Json;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Role;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +39,7 @@ class MasterRestoreTest {
     private final ScriptedMaster master =
             new ScriptedMaster().with("a1", "slaves").members("m-m1");
     private List<HostSpec> replaced = List.of();
-    private RestoredSchedule access = new RestoredSchedule("", Map.of());
+    private RestoredSchedule access = new RestoredSchedule("", Json.object().as(Backups.ScheduleChange.class));
     private FolderCluster cluster;
     private ReleaseArchive release;
 
@@ -174,7 +174,9 @@ class MasterRestoreTest {
         Files.delete(cluster.machine("m1").known().resolve("active-slipway-master.service"));
         master.backupsTo = "s3://backups/prod";
         master.validKeys = List.of("new:key");
-        access = new RestoredSchedule("s3://backups/prod/", Map.of("s3Credentials", Json.of("new:key")));
+        access = new RestoredSchedule(
+                "s3://backups/prod/",
+                Json.object().with("s3Credentials", "new:key").as(Backups.ScheduleChange.class));
 
         assertThat(restore(ONE, false)).anyMatch(note -> note.contains("now reaches s3://backups/prod"));
         assertThat(master.s3Key).isEqualTo("new:key");

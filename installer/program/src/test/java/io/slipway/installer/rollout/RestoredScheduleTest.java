@@ -2,11 +2,11 @@ package io.slipway.installer.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.client.Backups;
 import io.slipway.client.json.Json;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Role;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,8 +30,9 @@ class RestoredScheduleTest {
         ScriptedMaster master = new ScriptedMaster();
         master.backupsTo = "s3://b/prod";
         master.validKeys = List.of(valid.replace('+', '\n').split(" "));
-        Map<String, Json> options =
-                given == null ? Map.of() : Map.of("s3Credentials", Json.of(given.replace('+', '\n')));
+        var options = Json.object()
+                .with("s3Credentials", given == null ? Json.MISSING : Json.of(given.replace('+', '\n')))
+                .as(Backups.ScheduleChange.class);
 
         List<String> notes = new RestoredSchedule(from, options)
                 .update(master.at(HostSpec.of("m1", Role.MASTER)).backups());

@@ -1,6 +1,11 @@
 package io.slipway.installer.rollout;
 
+import io.slipway.client.Backups;
+import io.slipway.client.LogEncryption;
+import io.slipway.client.Master;
+import io.slipway.client.Nodes;
 import io.slipway.client.SlipwayClient;
+import io.slipway.client.Volumes;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -8,6 +13,7 @@ import io.slipway.http.LoopbackTransport;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.runtime.version.Build;
+import io.slipway.testing.Responses;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -120,11 +126,11 @@ final class ScriptedMaster implements Cluster {
                 switch (request.path()) {
                     case "/system/v1/masters" ->
                         request.method().equals("GET")
-                                ? HttpResponse.json(200, masters())
+                                ? ok(masters(), Master.Listing.class)
                                 : exchange(Json.parse(new String(request.body(), StandardCharsets.UTF_8)));
                     case "/system/v1/backup" -> HttpResponse.text(200, "the state");
                     case "/system/v1/backups" ->
-                        HttpResponse.json(200, "{\"schedule\": {\"to\": \"" + backupsTo + "\"}}");
+                        ok("{\"schedule\": {\"to\": \"" + backupsTo + "\"}}", Backups.Status.class);
                     case "/system/v1/backups/files" -> useKey(s3Key);
                     case "/system/v1/backups/schedule" ->
                         useKey(Json.parse(new String(request.body(), StandardCharsets.UTF_8))
@@ -134,13 +140,13 @@ final class ScriptedMaster implements Cluster {
                         HttpResponse.json(packages.isEmpty() ? 404 : 200, "{\"packages\": " + packages + "}");
                     case "/v1/jobs" -> HttpResponse.json(200, "[]");
                     case "/system/v1/encryption" ->
-                        HttpResponse.json(200, logKey.isEmpty() ? "{}" : "{\"key\": \"" + logKey + "\"}");
+                        ok(logKey.isEmpty() ? "{}" : "{\"key\": \"" + logKey + "\"}", LogEncryption.class);
                     case "/metadata" -> HttpResponse.json(200, "{\"CLUSTER_ID\": \"" + log + "\"}");
                     case "/v2/apps" -> HttpResponse.json(200, "{\"apps\": [" + apps + "]}");
-                    case "/slipway/v1/volumes" -> HttpResponse.json(200, "{\"volumes\": [" + volumes + "]}");
+                    case "/slipway/v1/volumes" -> ok("{\"volumes\": [" + volumes + "]}", Volumes.Listing.class);
                     case "/v2/pods/::status" -> HttpResponse.json(200, "[]");
                     case "/mesos/slaves" -> HttpResponse.json(200, slaves());
-                    case "/system/v1/revoked-agents" -> HttpResponse.json(200, "{\"admitted\": false}");
+                    case "/system/v1/revoked-agents" -> ok("{\"admitted\": false}", Nodes.Revocation.class);
                     case "/mesos/api/v1" -> operate(Json.parse(new String(request.body(), StandardCharsets.UTF_8)));
                     default -> HttpResponse.message(404, "there is no " + request.path());
                 });
@@ -167,7 +173,7 @@ final class ScriptedMaster implements Cluster {
         if (!replaced.equals(id)) {
             members.remove(replaced);
         }
-        return HttpResponse.json(200, masters());
+        return ok(masters(), Master.Listing.class);
     }
 
     /** Like a real master, it keeps only a key that works. */
@@ -176,7 +182,11 @@ final class ScriptedMaster implements Cluster {
             return HttpResponse.message(422, "access is denied");
         }
         s3Key = key;
-        return HttpResponse.json(200, "{}");
+        return ok("{}", Backups.Status.class);
+    }
+
+    private static HttpResponse ok(String json, Class<? extends Record> type) {
+        return HttpResponse.json(200, Responses.complete(json, type));
     }
 
     private String masters() {

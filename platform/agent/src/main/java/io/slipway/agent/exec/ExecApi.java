@@ -1,12 +1,13 @@
 package io.slipway.agent.exec;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.Container;
 import io.slipway.agent.container.Exec;
+import io.slipway.client.TaskCommand;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.TaskId;
@@ -132,7 +133,7 @@ public record ExecApi(ExecSessions sessions, Function<TaskId, CompletableFuture<
         return id.isEmpty()
                 ? HttpResponse.message(
                         429, "this agent runs " + ExecSessions.MAX + " commands already; try again when one has ended")
-                : HttpResponse.json(201, Json.bytes(Json.object().put("id", id.get())));
+                : HttpResponse.json(201, JsonCodec.PLAIN.bytes(new TaskCommand.Started(id.get())));
     }
 
     static TaskId task(HttpRequest request) {
@@ -157,22 +158,20 @@ public record ExecApi(ExecSessions sessions, Function<TaskId, CompletableFuture<
         }
         return session.confirm(Long.parseLong(from))
                 .completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS)
-                .thenApplyAsync(news -> HttpResponse.json(200, Json.bytes(json(session.read()))));
+                .thenApplyAsync(news -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(json(session.read()))));
     }
 
-    private static ObjectNode json(ExecSession.Read read) {
-        ObjectNode json = Json.object().put("next", read.next());
-        json.set(
-                "output",
-                Json.array(
-                        read.pieces(),
-                        piece -> Json.object()
-                                .put("stream", piece.error() ? "stderr" : "stdout")
-                                .put("data", Base64.getEncoder().encodeToString(piece.bytes()))));
-        ExecSession.End end = read.end();
-        return end == null
-                ? json
-                : end.problem().isEmpty() ? json.put("exitCode", end.code()) : json.put("problem", end.problem());
+    private static TaskCommand.Read json(ExecSession.Read read) {
+        Optional<ExecSession.End> end = Optional.ofNullable(read.end());
+        return new TaskCommand.Read(
+                read.next(),
+                read.pieces().stream()
+                        .map(piece -> new TaskCommand.Piece(
+                                piece.error() ? "stderr" : "stdout",
+                                Base64.getEncoder().encodeToString(piece.bytes())))
+                        .toList(),
+                end.filter(one -> one.problem().isEmpty()).map(ExecSession.End::code),
+                end.map(ExecSession.End::problem).filter(problem -> !problem.isEmpty()));
     }
 
     private static CompletionStage<HttpResponse> input(HttpRequest request, ExecSession session) {

@@ -2,11 +2,13 @@ package io.slipway.agent.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.agent.container.ImageCatalog;
+import io.slipway.client.Images;
+import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
-import io.slipway.json.JsonPart;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,22 +35,22 @@ public record ImagesApi(Optional<ImageCatalog> catalog) {
                 .on(
                         "POST",
                         "/images/volumes",
-                        (request, path) -> answer(images -> images.volumes(JsonPart.root(Json.parse(request.body()))
-                                        .get("image")
-                                        .text())
-                                .<JsonNode>thenApply(paths -> Json.object().set("volumes", Json.texts(paths)))
-                                .completeOnTimeout(Json.object(), WAIT_SECONDS, TimeUnit.SECONDS)))
+                        (request, path) -> answer(images -> images.volumes(
+                                        query(request).image())
+                                .thenApply(paths -> new Images.DeclaredVolumes(Optional.of(paths)))
+                                .completeOnTimeout(
+                                        new Images.DeclaredVolumes(Optional.empty()), WAIT_SECONDS, TimeUnit.SECONDS)))
                 .on(
                         "POST",
                         "/images/check",
                         (request, path) -> answer(images -> {
-                            JsonPart body = JsonPart.root(Json.parse(request.body()));
-                            return images.check(body.get("image").text(), body.maybe("logins", JsonPart::text))
+                            Images.Query query = query(request);
+                            return images.check(query.image(), query.logins().orElse(null))
                                     .thenApply(ImagesApi::json);
                         }));
     }
 
-    private CompletionStage<HttpResponse> answer(Function<ImageCatalog, CompletableFuture<JsonNode>> question) {
+    private <T> CompletionStage<HttpResponse> answer(Function<ImageCatalog, CompletableFuture<T>> question) {
         if (catalog.isEmpty()) {
             return CompletableFuture.completedStage(HttpResponse.message(409, "this agent has no container engine"));
         }
@@ -56,7 +58,7 @@ public record ImagesApi(Optional<ImageCatalog> catalog) {
                 .thenCompose(question)
                 .handle((json, failure) -> {
                     if (failure == null) {
-                        return HttpResponse.json(200, Json.bytes(json));
+                        return HttpResponse.json(200, JsonCodec.PLAIN.bytes(json));
                     }
                     Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
                     boolean invalid =
@@ -65,29 +67,22 @@ public record ImagesApi(Optional<ImageCatalog> catalog) {
                 });
     }
 
-    private static JsonNode json(List<ImageCatalog.Image> images) {
-        return Json.object()
-                .set(
-                        "images",
-                        Json.array(
-                                images,
-                                image -> Json.object()
-                                        .put("id", image.id())
-                                        .put("bytes", image.bytes())
-                                        .put("created", image.created().toString())
-                                        .put("containers", image.containers())
-                                        .set("names", Json.texts(image.names()))));
+    private static Images.Query query(HttpRequest request) {
+        return JsonCodec.PLAIN.read(request.body(), Images.Query.class);
+    }
+
+    private static Images.Listing json(List<ImageCatalog.Image> images) {
+        return new Images.Listing(images.stream()
+                .map(image ->
+                        new Images.Image(image.id(), image.bytes(), image.created(), image.containers(), image.names()))
+                .toList());
     }
 
     private static JsonNode deleted(List<String> names) {
         return Json.object().set("deleted", Json.texts(names));
     }
 
-    private static JsonNode json(ImageCatalog.Check check) {
-        return Json.object()
-                .put("problem", check.problem())
-                .put("digest", check.digest())
-                .put("present", check.present())
-                .set("platforms", Json.texts(check.platforms()));
+    private static Images.Check json(ImageCatalog.Check check) {
+        return new Images.Check(check.problem(), check.digest(), check.present(), check.platforms());
     }
 }

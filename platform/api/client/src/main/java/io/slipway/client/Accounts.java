@@ -2,8 +2,6 @@ package io.slipway.client;
 
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +24,12 @@ public final class Accounts {
 
     /** Logs in a user and returns the token. */
     public String login(String uid, String password) {
-        Json body = Json.object().with("uid", uid).with("password", password);
-        return api.send("POST", AUTH + "/login", body).get("token").text("");
+        return login(new Auth.Credentials(Optional.of(uid), Optional.of(password), Optional.empty(), Optional.empty()));
+    }
+
+    private String login(Auth.Credentials credentials) {
+        return api.send("POST", AUTH + "/login", credentials.json(), Auth.Session.class)
+                .token();
     }
 
     /**
@@ -36,8 +38,7 @@ public final class Accounts {
      * @param token signed with the account's private key: RS256, with {@code uid} and an {@code exp} within ten minutes
      */
     public String loginByKey(String uid, String token) {
-        Json body = Json.object().with("uid", uid).with("token", token);
-        return api.send("POST", AUTH + "/login", body).get("token").text("");
+        return login(new Auth.Credentials(Optional.of(uid), Optional.empty(), Optional.of(token), Optional.empty()));
     }
 
     /** Whether users can log in by single sign-on. Needs no login. */
@@ -46,23 +47,26 @@ public final class Accounts {
     }
 
     /**
-     * Finishes a login that a browser has started at {@code /login/sso?challenge=}, and returns {@code uid} and
-     * {@code token}.
+     * Finishes a login that a browser has started at {@code /login/sso?challenge=}.
      *
      * @param verifier the secret whose SHA-256, in hexadecimal, was the challenge
      */
-    public Json loginBySso(String code, String verifier) {
-        return api.send("POST", AUTH + "/sso", Json.object().with("code", code).with("verifier", verifier));
+    public Auth.Session loginBySso(String code, String verifier) {
+        return api.send(
+                "POST",
+                AUTH + "/sso",
+                new Auth.SsoCode(Optional.of(code), Optional.of(verifier)).json(),
+                Auth.Session.class);
     }
 
     /** The settings of single sign-on, without the client secret. Fails with 404 if there is none. */
-    public Json sso() {
-        return api.get(SSO);
+    public Auth.Sso sso() {
+        return api.get(SSO, Auth.Sso.class);
     }
 
     /** Sets up single sign-on, or changes the given fields. Returns the settings. */
-    public Json changeSso(Json change) {
-        return api.send("PATCH", SSO, change);
+    public Auth.Sso changeSso(Auth.SsoChange change) {
+        return api.send("PATCH", SSO, change.json(), Auth.Sso.class);
     }
 
     /** Turns single sign-on off, and removes its users with their tokens. */
@@ -81,22 +85,26 @@ public final class Accounts {
     }
 
     /** The user of this client's token, with the roles and the expiry time. */
-    public Json whoami() {
-        return api.get(AUTH + "/whoami");
+    public Auth.Account whoami() {
+        return api.get(AUTH + "/whoami", Auth.Account.class);
     }
 
     /** Changes the user's own password, which ends all logins of the user. */
     public void changeOwnPassword(String old, String newPassword) {
-        api.send("POST", AUTH + "/password", Json.object().with("old", old).with("new", newPassword));
+        api.send(
+                "POST", AUTH + "/password", new Auth.PasswordChange(Optional.of(old), Optional.of(newPassword)).json());
     }
 
-    public List<Json> users() {
-        return api.get(USERS).get("array").items();
+    public List<Auth.User> users() {
+        return api.get(USERS, Auth.Users.class).array();
     }
 
     public void addPerson(String uid, String description, String password) {
         api.send(
-                "PUT", user(uid), Json.object().with("description", description).with("password", password));
+                "PUT",
+                user(uid),
+                new Auth.UserChange(Optional.of(description), Optional.of(password), Optional.empty(), List.of())
+                        .json());
     }
 
     /**
@@ -106,12 +114,18 @@ public final class Accounts {
      */
     public void addService(String uid, String description, String publicKey) {
         api.send(
-                "PUT", user(uid), Json.object().with("description", description).with("public_key", publicKey));
+                "PUT",
+                user(uid),
+                new Auth.UserChange(Optional.of(description), Optional.empty(), Optional.of(publicKey), List.of())
+                        .json());
     }
 
     /** Changes the password of a user, which ends all logins of the user. */
     public void changePassword(String uid, String password) {
-        api.send("PATCH", user(uid), Json.object().with("password", password));
+        api.send(
+                "PATCH",
+                user(uid),
+                new Auth.UserChange(Optional.empty(), Optional.of(password), Optional.empty(), List.of()).json());
     }
 
     /** Deletes a user and revokes its tokens. */
@@ -120,11 +134,12 @@ public final class Accounts {
     }
 
     public void grant(String uid, String role, String path) {
-        api.send("PUT", user(uid) + "/grants", Json.object().with("role", role).with("path", path));
+        api.send("PUT", user(uid) + "/grants", Auth.Grant.of(role, path).json());
     }
 
     public void revoke(String uid, String role, String path) {
-        api.send("DELETE", user(uid) + "/grants?role=" + encoded(role) + "&path=" + encoded(path), Json.MISSING);
+        api.send(
+                "DELETE", user(uid) + "/grants?role=" + Paths.value(role) + "&path=" + Paths.value(path), Json.MISSING);
     }
 
     /** Revokes all tokens of a user. */
@@ -133,8 +148,8 @@ public final class Accounts {
     }
 
     /** The user's own API tokens; with {@code all} those of all users. */
-    public List<Json> tokens(boolean all) {
-        return api.get(TOKENS + (all ? "?all=true" : "")).get("array").items();
+    public List<Auth.Token> tokens(boolean all) {
+        return api.get(TOKENS + (all ? "?all=true" : ""), Auth.Tokens.class).array();
     }
 
     /**
@@ -143,9 +158,12 @@ public final class Accounts {
      * @param expires such as {@code 30d}
      * @param uid the user; empty for the caller
      */
-    public Json newToken(String name, String expires, Optional<String> uid) {
-        Json body = Json.object().with("name", name).with("expires", expires);
-        return api.send("POST", TOKENS, uid.isPresent() ? body.with("uid", uid.get()) : body);
+    public Auth.Token newToken(String name, String expires, Optional<String> uid) {
+        return api.send(
+                "POST",
+                TOKENS,
+                new Auth.NewToken(Optional.of(name), Optional.of(expires), uid).json(),
+                Auth.Token.class);
     }
 
     /** Revokes a token. */
@@ -161,8 +179,7 @@ public final class Accounts {
     /** @param filters by {@code who}, {@code team}, {@code outcome}, {@code since} and {@code until} */
     public List<Json> audit(int last, Map<String, String> filters) {
         String query = filters.entrySet().stream()
-                .map(filter ->
-                        "&" + filter.getKey() + "=" + URLEncoder.encode(filter.getValue(), StandardCharsets.UTF_8))
+                .map(filter -> "&" + filter.getKey() + "=" + Paths.value(filter.getValue()))
                 .collect(Collectors.joining());
         return api.get("/system/v1/audit?last=" + last + query).get("audit").items();
     }
@@ -174,13 +191,13 @@ public final class Accounts {
     }
 
     /** The issuers that accounts trust, by name. For admins. */
-    public Map<String, Json> trusts() {
-        return api.get(TRUSTS).get("trusts").fields();
+    public Map<String, Auth.Trust> trusts() {
+        return api.get(TRUSTS, Auth.Trusts.class).trusts();
     }
 
-    /** Creates or replaces a trust: {@code account}, {@code issuer}, {@code claims} and more. For admins. */
-    public void trust(String name, Json terms) {
-        api.send("PUT", TRUSTS + "/" + Paths.segment(name), terms);
+    /** Creates or replaces a trust. For admins. */
+    public void trust(String name, Auth.Trust terms) {
+        api.send("PUT", TRUSTS + "/" + Paths.segment(name), terms.json());
     }
 
     /** Removes a trust, which ends its tokens. */
@@ -189,34 +206,29 @@ public final class Accounts {
     }
 
     /**
-     * Logs in with the ID token of a trusted issuer. The answer has {@code token}, {@code uid} and {@code expires}.
+     * Logs in with the ID token of a trusted issuer.
      *
      * @param preview the only path that the new token is for
      */
-    public Json exchange(String idToken, Optional<String> trust, Optional<String> preview) {
-        Json body = Json.object()
-                .with("token", idToken)
-                .with("trust", trust.map(Json::of).orElse(Json.MISSING))
-                .with("preview", preview.map(Json::of).orElse(Json.MISSING));
-        return api.send("POST", AUTH + "/exchange", body);
+    public Auth.Exchanged exchange(String idToken, Optional<String> trust, Optional<String> preview) {
+        return api.send(
+                "POST",
+                AUTH + "/exchange",
+                new Auth.Exchange(Optional.of(idToken), trust, preview).json(),
+                Auth.Exchanged.class);
     }
 
     /** The discovery document for the ID tokens of tasks. */
-    public Json identity() {
-        return api.get(IDENTITY + "/.well-known/openid-configuration");
+    public Auth.Discovery identity() {
+        return api.get(IDENTITY + "/.well-known/openid-configuration", Auth.Discovery.class);
     }
 
     /** Changes the issuer of those tokens, their key, or both. For admins. */
-    public Json changeIdentity(Optional<String> issuer, boolean rotate) {
-        Json body = Json.object().with("issuer", issuer.map(Json::of).orElse(Json.MISSING));
-        return api.send("PATCH", IDENTITY, body.with("rotate", rotate));
+    public Auth.Discovery changeIdentity(Optional<String> issuer, boolean rotate) {
+        return api.send("PATCH", IDENTITY, new Auth.IssuerChange(issuer, rotate).json(), Auth.Discovery.class);
     }
 
     private static String user(String uid) {
         return USERS + "/" + Paths.segment(uid);
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

@@ -1,12 +1,10 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.slipway.client.json.JsonRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Receivers of alerts, and silences: {@code /slipway/v1/alerts}. Changes outlast a failover. Thread-safe. */
 public final class Alerts {
@@ -20,88 +18,104 @@ public final class Alerts {
     }
 
     /** All receivers and silences that the caller sees. */
-    public record Listing(Json json) {
-        /** Sorted by name. */
-        public List<Receiver> receivers() {
-            return json.get("receivers").items().stream().map(Receiver::new).toList();
-        }
+    public record Listing(List<Receiver> receivers, List<Silence> silences) implements JsonRecord {}
 
-        /** Those that have not ended. */
-        public List<Silence> silences() {
-            return json.get("silences").items().stream().map(Silence::new).toList();
+    /**
+     * Where alerts go. Its URL and token cannot be read.
+     *
+     * @param type {@code webhook}, {@code slack}, {@code alertmanager} or {@code heartbeat}
+     * @param server like {@code version}, only shown to those who manage it
+     * @param gets what is sent to it, in words
+     * @param waiting the number of alerts that it has not accepted yet
+     * @param failure present from a failed request until one succeeds
+     */
+    public record Receiver(
+            String name,
+            String type,
+            Optional<String> server,
+            List<String> teams,
+            boolean fallback,
+            String severity,
+            long everySeconds,
+            String gets,
+            String state,
+            int waiting,
+            Optional<Failure> failure,
+            Optional<String> version)
+            implements JsonRecord {}
+
+    /** Why the requests to a receiver fail. */
+    public record Failure(Instant since, String reason) {}
+
+    /** A new receiver, or the change of one. What it leaves out stays, or has its default. */
+    public record ReceiverChange(
+            Optional<String> type,
+            Optional<String> url,
+            Optional<String> token,
+            Optional<String> ca,
+            Optional<List<String>> teams,
+            Optional<Boolean> fallback,
+            Optional<String> severity,
+            Optional<Long> everySeconds)
+            implements JsonRecord {
+        /** Leaves out the URL and the token, which are secret. */
+        @Override
+        public String toString() {
+            return "a change of a receiver";
         }
     }
 
-    /** Where alerts go. Its URL and token cannot be read. */
-    public record Receiver(Json json) {
-        public String name() {
-            return json.get("name").text("");
-        }
+    /**
+     * Keeps problems from being sent for some time.
+     *
+     * @param by who has set it; empty without logins
+     * @param covers the problems that it is for, in words
+     * @param problems the ids of the present problems among them
+     */
+    public record Silence(
+            String id,
+            String problem,
+            String kind,
+            String subject,
+            String path,
+            Instant until,
+            String by,
+            String reason,
+            String covers,
+            List<String> problems)
+            implements JsonRecord {}
 
-        /** {@code webhook}, {@code slack}, {@code alertmanager} or {@code heartbeat}. */
-        public String type() {
-            return json.get("type").text("");
-        }
-
-        /** What is sent to it, in words. */
-        public String gets() {
-            return json.get("gets").text("");
-        }
-
-        /** The number of alerts that it has not accepted yet. */
-        public long waiting() {
-            return json.get("waiting").number(0);
-        }
-
-        /** Why requests to it fail; empty if the last one has succeeded. */
-        public Optional<String> failure() {
-            return json.at("failure", "reason").text();
-        }
-    }
-
-    /** Keeps problems from being sent for some time. */
-    public record Silence(Json json) {
-        public String id() {
-            return json.get("id").text("");
-        }
-
-        /** The problems that it is for, in words. */
-        public String covers() {
-            return json.get("covers").text("");
-        }
-
-        /** The ids of the present problems among them. */
-        public List<String> problems() {
-            return json.get("problems").texts();
-        }
-
-        public Instant until() {
-            return Instant.parse(json.get("until").text(Instant.EPOCH.toString()));
-        }
-    }
+    /** The request for a silence, which holds back the problems that match all of its conditions. */
+    public record SilenceRequest(
+            Optional<String> problem,
+            Optional<String> kind,
+            Optional<String> subject,
+            Optional<String> path,
+            long seconds,
+            Optional<String> reason)
+            implements JsonRecord {}
 
     public Listing list() {
-        return new Listing(api.get(PATH));
+        return api.get(PATH, Listing.class);
     }
 
     /**
      * Adds a receiver.
      *
-     * @param fields such as {@code {"type":"slack","url":"https://...","teams":["shop"]}}
      * @throws ClientException with status 409 if another receiver has the name
      */
-    public Receiver add(String name, Json fields) {
-        return new Receiver(repeated("PUT", path("receivers", name), fields));
+    public Receiver add(String name, ReceiverChange fields) {
+        return ApiClient.decode(repeated("PUT", path("receivers", name), fields.json()), Receiver.class, PATH);
     }
 
     /** Changes these fields of a receiver. */
-    public Receiver update(String name, Json fields) {
-        return new Receiver(repeated("PATCH", path("receivers", name), fields));
+    public Receiver update(String name, ReceiverChange fields) {
+        return ApiClient.decode(repeated("PATCH", path("receivers", name), fields.json()), Receiver.class, PATH);
     }
 
     /** Removes a receiver with the alerts that wait for it. */
     public void remove(String name) {
-        Json unused = repeated("DELETE", path("receivers", name), Json.MISSING);
+        repeated("DELETE", path("receivers", name), Json.MISSING);
     }
 
     /**
@@ -110,30 +124,24 @@ public final class Alerts {
      * @throws ClientException with status 424 if the receiver does not accept it
      */
     public void test(String name) {
-        Json unused = api.send("POST", path("receivers", name) + "/test", Json.MISSING);
+        api.send("POST", path("receivers", name) + "/test", Json.MISSING);
     }
 
-    /**
-     * Sets a silence, or replaces that with this id.
-     *
-     * @param fields such as {@code {"path":"/shop","seconds":3600,"reason":"migration"}}
-     */
-    public Silence silence(String id, Json fields) {
-        return new Silence(repeated("PUT", path("silences", id), fields));
+    /** Sets a silence, or replaces that with this id. */
+    public Silence silence(String id, SilenceRequest request) {
+        return ApiClient.decode(repeated("PUT", path("silences", id), request.json()), Silence.class, PATH);
     }
 
     /** @throws ClientException with status 404 if the silence has ended */
     public void unsilence(String id) {
-        Json unused = repeated("DELETE", path("silences", id), Json.MISSING);
+        repeated("DELETE", path("silences", id), Json.MISSING);
     }
 
     private Json repeated(String method, String path, Json body) {
-        AtomicInteger left = new AtomicInteger(OUTAGE_RETRIES);
-        return api.change(method, path, body, () -> left.getAndDecrement() > 0);
+        return api.changeThroughFailover(method, path, body, OUTAGE_RETRIES);
     }
 
     private static String path(String kind, String name) {
-        return PATH + "/" + kind + "/"
-                + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+        return PATH + "/" + kind + "/" + Paths.segment(name);
     }
 }

@@ -18,8 +18,10 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Sends requests to the front door, and converts all failures to {@link ClientException}. Thread-safe. */
 final class ApiClient {
@@ -104,6 +106,49 @@ final class ApiClient {
         return read(path).json();
     }
 
+    <T extends Record> T get(String path, Class<T> type) {
+        return decode(get(path), type, path);
+    }
+
+    /** For a response that is an array. */
+    <T extends Record> List<T> list(String path, Class<T> type) {
+        return get(path).items().stream().map(item -> decode(item, type, path)).toList();
+    }
+
+    /** @throws ClientException if the response does not fit the record */
+    static <T extends Record> T decode(Json response, Class<T> type, String path) {
+        try {
+            return response.as(type);
+        } catch (JsonException e) {
+            throw ClientException.malformed(
+                    "cannot read the response to " + path + ": " + e.getMessage()
+                            + ". The server may have another release than this program",
+                    e);
+        }
+    }
+
+    /** Returns the result of a call, or nothing if the call gets the status 404. */
+    static <T> Optional<T> unlessMissing(Supplier<T> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (ClientException e) {
+            if (e.status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    <T extends Record> T send(String method, String path, Json body, Class<T> type) {
+        return decode(send(method, path, body), type, path);
+    }
+
+    /** As {@link #change}, and it is sent again up to {@code retries} times while no master leads. */
+    Json changeThroughFailover(String method, String path, Json body, int retries) {
+        AtomicInteger left = new AtomicInteger(retries);
+        return change(method, path, body, () -> left.getAndDecrement() > 0);
+    }
+
     /**
      * Returns a response whose strings contain the bytes of a file, which need not be valid UTF-8. Each character of
      * the result is one byte.
@@ -142,7 +187,9 @@ final class ApiClient {
         return change(method, path, body, () -> false);
     }
 
-    /** @param retry whether to continue when the usual retries are used up, or the cluster cannot be reached at all */
+    /**
+     * @param retry whether to continue when the usual retries are used up, or the cluster cannot be reached at all
+     */
     Json change(String method, String path, Json body, BooleanSupplier retry) {
         return json(changed(method, path, body, retry), path);
     }
@@ -296,7 +343,7 @@ final class ApiClient {
     }
 
     private static ClientException notJson(String path, JsonException e) {
-        return ClientException.malformed("the answer to " + path + " is not JSON: " + e.getMessage(), e);
+        return ClientException.malformed("the response to " + path + " is not JSON: " + e.getMessage(), e);
     }
 
     private static Json parseOrMissing(HttpResponse.Full response) {

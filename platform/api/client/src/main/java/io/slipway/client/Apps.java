@@ -33,14 +33,7 @@ public final class Apps {
 
     /** The app with its tasks and last failure; empty if it does not exist. */
     public Optional<App> find(String id) {
-        try {
-            return Optional.of(get(id));
-        } catch (ClientException e) {
-            if (e.status() == 404) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ApiClient.unlessMissing(() -> get(id));
     }
 
     /**
@@ -104,8 +97,8 @@ public final class Apps {
     }
 
     /** The autoscaled apps, each with its policy, the last decision and the last changes. */
-    public List<Json> autoscaled() {
-        return api.get("/slipway/v1/autoscale").get("apps").items();
+    public List<Autoscaling> autoscaled() {
+        return api.get("/slipway/v1/autoscale", Autoscaling.Listing.class).apps();
     }
 
     /** Replaces all tasks. */

@@ -1,8 +1,10 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
+import io.slipway.client.json.OmitEmpty;
 import io.slipway.http.Headers;
-import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -17,24 +19,127 @@ public final class Backups {
         this.api = api;
     }
 
-    /** The schedule, the last good backup, and the failure of the last run. */
-    public Json status() {
-        return api.get(PATH);
+    /**
+     * The schedule and its runs. It has no secrets.
+     *
+     * @param runs how many have ended
+     * @param installer {@code included} or {@code missing}; empty if no installer manages the cluster
+     */
+    public record Status(
+            Optional<Schedule> schedule,
+            boolean paused,
+            boolean running,
+            long runs,
+            Optional<Instant> next,
+            Optional<File> last,
+            Optional<Failure> failure,
+            Optional<String> installer,
+            ReadBack readBack)
+            implements JsonRecord {}
+
+    /** When backups are taken, where they go, and how long they stay. */
+    public record Schedule(
+            String to,
+            String s3Endpoint,
+            String s3Region,
+            String key,
+            String series,
+            String cron,
+            String zone,
+            int keep,
+            int keepDays,
+            String readBack) {}
+
+    /**
+     * A change of the schedule. What it leaves out stays as it is.
+     *
+     * @param key the public half, in hexadecimal
+     * @param readBack a duration such as {@code 7d}, or {@code never}
+     */
+    public record ScheduleChange(
+            Optional<String> to,
+            Optional<String> key,
+            Optional<String> cron,
+            Optional<String> zone,
+            Optional<Integer> keep,
+            Optional<Integer> keepDays,
+            Optional<String> s3Endpoint,
+            Optional<String> s3Region,
+            Optional<String> s3Credentials,
+            Optional<String> s3Ca,
+            Optional<String> readBack)
+            implements JsonRecord {
+        /** Leaves out the credentials. */
+        @Override
+        public String toString() {
+            return "a change of the backup schedule";
+        }
     }
 
-    /** Sets the given fields of the schedule, after the leader has tried its location. Returns the {@link #status}. */
-    public Json schedule(Json change) {
-        return api.send("PATCH", PATH + "/schedule", change);
+    /**
+     * A backup of the masters' state.
+     *
+     * @param series the same for all backups of a cluster
+     * @param key the id of its key
+     */
+    public record File(String name, Instant time, String series, String key, long bytes) implements JsonRecord {}
+
+    /** The backups at the location of the schedule. */
+    public record Listing(List<File> backups) {}
+
+    /**
+     * Why the last run has failed.
+     *
+     * @param since the first failure in a row
+     * @param retry false if the backup is good, and only old ones could not be deleted
+     */
+    public record Failure(Instant since, Instant time, String message, boolean retry) {}
+
+    /**
+     * The checks of the stored files.
+     *
+     * @param requested how many a user has asked for
+     * @param served the value of that when the last one began
+     * @param time when one has last found an intact backup
+     * @param damaged the names of the files that it has found damaged
+     * @param damage what it has found that no later backup has made up for; may be empty
+     * @param failure why the last one could not read the files; may be empty
+     */
+    public record ReadBack(
+            long requested,
+            long served,
+            Optional<Instant> tried,
+            Optional<Instant> time,
+            List<String> damaged,
+            String damage,
+            String failure) {}
+
+    /** The number of a backup or a read-back that was asked for. */
+    public record Requested(long run) {}
+
+    /** The installer's encrypted files, in Base64, with the id of their key. */
+    public record InstallerFiles(String key, String files) implements JsonRecord {}
+
+    /** The schedule, the last good backup, and the failure of the last run. */
+    public Status status() {
+        return api.get(PATH, Status.class);
+    }
+
+    /**
+     * Sets the given fields of the schedule, after the leader has tried its location. Returns the {@link #status}.
+     */
+    public Status schedule(ScheduleChange change) {
+        return api.send("PATCH", PATH + "/schedule", change.json(), Status.class);
     }
 
     /** Removes the schedule and leaves the files. Returns the {@link #status}. */
-    public Json switchOff() {
-        return api.send("DELETE", PATH + "/schedule", Json.MISSING);
+    public Status switchOff() {
+        return api.send("DELETE", PATH + "/schedule", Json.MISSING, Status.class);
     }
 
     /** Starts a backup. It has ended when {@code runs} of the {@link #status} has reached the returned number. */
     public long start() {
-        return api.send("POST", PATH, Json.object()).get("run").number(0);
+        return api.send("POST", PATH, Json.object(), Requested.class).run();
     }
 
     /**
@@ -42,12 +147,13 @@ public final class Backups {
      * returned number, and no volume is {@link DataVolume#readingBack}.
      */
     public long readBack() {
-        return api.send("POST", PATH + "/read-back", Json.object()).get("run").number(0);
+        return api.send("POST", PATH + "/read-back", Json.object(), Requested.class)
+                .run();
     }
 
     /** The backups at the location of the schedule, newest first. */
-    public List<Json> list() {
-        return api.get(PATH + "/files").get("backups").items();
+    public List<File> list() {
+        return api.get(PATH + "/files", Listing.class).backups();
     }
 
     /** The encrypted content of one of them. */
@@ -65,171 +171,120 @@ public final class Backups {
         api.send(
                 "PUT",
                 PATH + "/installer",
-                Json.object().with("key", key).with("files", Base64.getEncoder().encodeToString(files)));
+                new InstallerFiles(key, Base64.getEncoder().encodeToString(files)).json());
     }
 
-    /** Everything that has data, with its last good backup. */
-    public record Data(Json json) {
-        /** Whether the schedule covers volumes. */
-        public boolean volumesOn() {
-            return json.get("volumesOn").flag(false);
-        }
+    /**
+     * Everything that has data, with its last good backup.
+     *
+     * @param volumesOn whether the schedule covers volumes now
+     * @param completedRun the highest result of {@link Backups#start} whose backups of volumes have ended
+     * @param clusterBackup the time of the last good backup of the masters' state
+     * @param clusterReadBack when their backups were last read back and found intact
+     */
+    public record Data(
+            boolean volumesOn,
+            long completedRun,
+            Optional<Instant> clusterBackup,
+            Optional<Instant> clusterReadBack,
+            List<DataVolume> volumes)
+            implements JsonRecord {}
 
-        /** The highest result of {@link Backups#start} whose backups of volumes have ended. */
-        public long completedRun() {
-            return json.get("completedRun").number(0);
-        }
-
-        /** The time of the last good backup of the masters' state. */
-        public Optional<String> clusterBackup() {
-            return json.get("clusterBackup").text();
-        }
-
-        /** When their backups were last read back and found intact. */
-        public Optional<String> clusterReadBack() {
-            return json.get("clusterReadBack").text();
-        }
-
-        public List<DataVolume> volumes() {
-            return json.get("volumes").items().stream().map(DataVolume::new).toList();
-        }
-    }
-
-    /** A volume, or the backups of one that was removed. */
-    public record DataVolume(Json json) {
-        /** Its identity over moves, renames and restores. */
-        public String origin() {
-            return json.get("origin").text("");
-        }
-
-        /** Its present id; empty if it was removed. */
-        public String id() {
-            return json.get("id").text("");
-        }
-
-        public String app() {
-            return json.get("app").text("");
-        }
-
-        /** The name of a shared volume, or else its app. */
-        public String name() {
-            return json.get("name").text("");
-        }
-
-        public String path() {
-            return json.get("path").text("");
-        }
-
-        public String agentId() {
-            return json.get("agentId").text("");
-        }
-
-        public String host() {
-            return json.get("host").text("");
-        }
-
-        /** {@code present}, {@code lost}, {@code removed}, {@code host-path} or {@code external}. */
-        public String state() {
-            return json.get("state").text("");
-        }
-
-        /** What has failed, or why it gets no backups; may be empty. */
-        public String note() {
-            return json.get("note").text("");
-        }
-
-        public Optional<Long> instance() {
-            return json.get("instance").number().map(BigDecimal::longValue);
-        }
-
-        /** Whether a backup waits or runs. */
-        public boolean pending() {
-            return json.get("pending").flag(false);
-        }
-
-        /** Whether the last attempt has left no backup. */
-        public boolean failed() {
-            return json.get("failed").flag(false);
-        }
-
-        /** Whether the schedule leaves it out, because it is lost or for the reason in its {@link #note}. */
-        public boolean skipped() {
-            return json.get("skipped").flag(false);
-        }
-
-        /** When its backups were last read back and found intact. */
-        public Optional<String> readBack() {
-            return json.get("readBack").text();
-        }
-
-        /** Whether a read-back that was asked for waits or runs. */
-        public boolean readingBack() {
-            return json.get("readingBack").flag(false);
-        }
-
-        /** Whether the last read-back has failed or found damage, as its {@link #note} says. */
-        public boolean unread() {
-            return json.get("unread").flag(false);
-        }
-
-        /** Its name, with the instance and the path if it belongs to one. */
+    /**
+     * A volume, or the backups of one that was removed.
+     *
+     * @param origin its identity over moves, renames and restores
+     * @param id empty, like the node, for a volume that was removed
+     * @param name the name of a shared volume, or else its app
+     * @param state {@code present}, {@code lost}, {@code removed}, {@code host-path} or {@code external}
+     * @param pending whether a backup waits or runs
+     * @param failed whether the last attempt has left no backup
+     * @param skipped whether the schedule leaves it out, because it is lost or for the reason in the note
+     * @param note what has failed, or why it gets no backups; may be empty
+     * @param readBack when its backups were last read back and found intact
+     * @param readingBack whether a read-back that a user has asked for waits or runs
+     * @param unread whether the last read-back has failed or found damage
+     * @param ownBackups whether its package keeps backups itself
+     * @param excluded whether its definition says that it needs no backups; masters of the previous release
+     *     do not tell
+     */
+    public record DataVolume(
+            String origin,
+            String id,
+            String app,
+            String name,
+            Optional<Long> instance,
+            String path,
+            String state,
+            String agentId,
+            String host,
+            Optional<Snapshot> last,
+            boolean pending,
+            boolean failed,
+            boolean skipped,
+            String note,
+            Optional<Instant> readBack,
+            boolean readingBack,
+            boolean unread,
+            boolean ownBackups,
+            Optional<Boolean> excluded)
+            implements JsonRecord {
+        /** Returns its name, with the instance and the path if it belongs to one. */
         public String title() {
-            return name()
-                    + instance()
-                            .map(index -> " (instance " + index + ", " + path() + ")")
+            return name
+                    + instance.map(index -> " (instance " + index + ", " + path + ")")
                             .orElse("");
         }
-
-        public Optional<Snapshot> last() {
-            return Optional.of(json.get("last")).filter(Json::isObject).map(Snapshot::new);
-        }
     }
 
-    /** A good backup of a volume. */
-    public record Snapshot(Json json) {
-        /** A later backup has a higher number. */
-        public long number() {
-            return json.get("number").number(0);
-        }
+    /**
+     * A good backup of a volume.
+     *
+     * @param number a later backup has a higher one
+     * @param damaged whether its repository has damage, so that a restore may fail; only {@link Backups#snapshots}
+     *     sets it
+     */
+    public record Snapshot(
+            long number,
+            Instant time,
+            long bytes,
+            @OmitEmpty boolean damaged) implements JsonRecord {}
 
-        public String time() {
-            return json.get("time").text("");
-        }
+    /** The backups of a volume, and the numbers of those in a repository with damage. */
+    public record Snapshots(List<Snapshot> snapshots, List<Long> damaged) {}
 
-        public long bytes() {
-            return json.get("bytes").number(0);
-        }
+    /** Whether the schedule is to cover volumes. */
+    public record Coverage(Boolean volumes) implements JsonRecord {}
 
-        /** Whether its repository has damage, so that a restore from it may fail. */
-        public boolean damaged() {
-            return json.get("damaged").flag(false);
-        }
-    }
+    /** A sentence for each node that cannot back up volumes. */
+    public record UnableNodes(List<String> obstacles) {}
+
+    /** What restic needs to open the backups of a volume. */
+    public record ResticAccess(String repository, String password) implements JsonRecord {}
 
     /** @param path of an app, a pod or a group; {@code /} for all that the caller sees */
     public Data data(String path) {
-        return new Data(api.get(PATH + "/data?app=" + Paths.value(path)));
+        return api.get(PATH + "/data?app=" + Paths.value(path), Data.class);
     }
 
     /** Sets whether the schedule covers volumes, and returns a sentence for each node that cannot back them up. */
     public List<String> coverVolumes(boolean on) {
-        return api.send("PUT", PATH + "/data/schedule", Json.object().with("volumes", on))
-                .get("obstacles")
-                .texts();
+        return api.send("PUT", PATH + "/data/schedule", new Coverage(on).json(), UnableNodes.class)
+                .obstacles();
     }
 
     /** The backups of a volume that the location has, newest first. */
     public List<Snapshot> snapshots(DataVolume volume) {
-        Json all = api.get(PATH + "/data/snapshots" + query(volume));
-        return all.get("snapshots").items().stream()
-                .map(one -> all.get("damaged").items().contains(one.get("number")) ? one.with("damaged", true) : one)
-                .map(Snapshot::new)
+        Snapshots all = api.get(PATH + "/data/snapshots" + query(volume), Snapshots.class);
+        return all.snapshots().stream()
+                .map(one -> new Snapshot(
+                        one.number(), one.time(), one.bytes(), all.damaged().contains(one.number())))
                 .toList();
     }
 
-    /** For admins: the {@code repository} and {@code password} with which restic opens the backups of a volume. */
-    public Json password(DataVolume volume) {
-        return api.send("POST", PATH + "/data/password" + query(volume), Json.object());
+    /** For admins: what restic needs to open the backups of a volume. */
+    public ResticAccess password(DataVolume volume) {
+        return api.send("POST", PATH + "/data/password" + query(volume), Json.object(), ResticAccess.class);
     }
 
     private static String query(DataVolume volume) {

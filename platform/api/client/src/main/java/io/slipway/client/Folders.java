@@ -1,10 +1,13 @@
 package io.slipway.client;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
+import io.slipway.client.json.OmitEmpty;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Which folder of files each object comes from: {@code /slipway/v1/folders}. Thread-safe. */
 public final class Folders {
@@ -17,93 +20,132 @@ public final class Folders {
         this.api = api;
     }
 
-    /** A folder that was applied. */
-    public record Folder(Json json) {
-        public String name() {
-            return json.get("name").text("");
-        }
-
-        /** All its objects are at or below it. */
-        public String path() {
-            return json.get("path").text("");
-        }
-
-        /** When it was last applied. */
-        public Instant applied() {
-            return Instant.parse(json.at("applied", "time").text(Instant.EPOCH.toString()));
-        }
-
-        /** The commit that was last applied. */
+    /**
+     * A folder that was applied.
+     *
+     * @param path all its objects are at or below it
+     * @param isUnfinished whether the last run goes on or has failed, so that its commit is not live
+     * @param left what the removal of a preview waits for
+     */
+    public record Folder(
+            String name,
+            String path,
+            Stamp applied,
+            @JsonProperty("unfinished") boolean isUnfinished,
+            Optional<Preview> preview,
+            List<String> left,
+            List<Item> objects)
+            implements JsonRecord {
+        /** Returns the commit that was last applied. */
         public Optional<String> commit() {
-            return json.at("applied", "commit").text();
+            return applied.commit;
         }
 
-        /** Whether the last run goes on or has failed, so that its commit is not live. */
-        public boolean isUnfinished() {
-            return json.get("unfinished").flag(false);
-        }
-
-        /** Empty unless it is a preview. */
+        /** Returns when it is removed; empty unless it is a preview. */
         public Optional<Instant> expires() {
-            return json.at("preview", "expires").text().map(Instant::parse);
+            return preview.map(Preview::expires);
         }
 
-        /** Whether it is a preview whose removal has begun. */
+        /** Returns whether it is a preview whose removal has begun. */
         public boolean isRemoving() {
-            return json.at("preview", "removing").flag(false);
-        }
-
-        /** What that removal waits for. */
-        public List<String> left() {
-            return json.get("left").texts();
-        }
-
-        public List<Item> objects() {
-            return json.get("objects").items().stream().map(Item::new).toList();
+            return preview.filter(Preview::removing).isPresent();
         }
     }
 
-    /** An object of a folder. */
-    public record Item(Json json) {
-        /** Such as {@code app} or {@code secret}. */
-        public String kind() {
-            return json.get("kind").text("");
-        }
+    /**
+     * Who has applied something, when, and from where.
+     *
+     * @param user empty on a cluster without logins
+     */
+    public record Stamp(
+            Instant time,
+            String user,
+            Optional<String> commit,
+            Optional<String> buildUrl,
+            Optional<String> repository) {}
 
-        public String id() {
-            return json.get("id").text("");
-        }
+    /**
+     * The end and the limits of a preview.
+     *
+     * @param mem in MiB
+     */
+    public record Preview(
+            Instant expires,
+            double cpus,
+            double mem,
+            boolean removing,
+            @OmitEmpty boolean apart) {}
 
-        /** Relative to the folder. */
-        public String file() {
-            return json.get("file").text("");
-        }
-
-        /** Of its description when that was applied; empty while it has never been. */
-        public String digest() {
-            return json.get("digest").text("");
-        }
-
-        /** Whether applying a folder has created it. */
-        public boolean created() {
-            return json.get("created").flag(false);
-        }
-
-        /** What was recorded with it, as an object of texts. */
-        public Json notes() {
-            return json.get("notes");
-        }
-
-        /** The commit that has last changed it. */
+    /**
+     * An object of a folder.
+     *
+     * @param kind such as {@code app} or {@code secret}
+     * @param file relative to the folder
+     * @param digest of its description when that was applied; empty while it has never been
+     * @param created whether applying a folder has created it
+     * @param state {@code applying}, {@code applied}, {@code changed} by hand, {@code removed} or {@code unchecked}
+     */
+    public record Item(
+            String kind,
+            String id,
+            String file,
+            String digest,
+            boolean created,
+            Map<String, String> notes,
+            Stamp applied,
+            String state)
+            implements JsonRecord {
+        /** Returns the commit that has last changed it. */
         public Optional<String> commit() {
-            return json.at("applied", "commit").text();
-        }
-
-        /** {@code applying}, {@code applied}, {@code changed} by hand, {@code removed} or {@code unchecked}. */
-        public String state() {
-            return json.get("state").text("");
+            return applied.commit;
         }
     }
+
+    /** The folders that the caller sees. */
+    public record Listing(List<Folder> folders) {}
+
+    /**
+     * The request that records what is applied. Objects that it does not name stay.
+     *
+     * @param repository that of the build which applies the folder
+     * @param preview makes the folder a preview, or renews it
+     * @param takeOver whether objects of other folders move to this one
+     * @param unfinished whether the run has more to do
+     */
+    public record FolderChange(
+            Optional<String> commit,
+            Optional<String> buildUrl,
+            Optional<String> repository,
+            Optional<Terms> preview,
+            List<Claim> objects,
+            List<Key> drop,
+            boolean takeOver,
+            boolean unfinished)
+            implements JsonRecord {}
+
+    /**
+     * The limits of a preview.
+     *
+     * @param seconds from now until it ends
+     * @param max the most previews of folders with this name in the same top-level path
+     */
+    public record Terms(long seconds, double cpus, double mem, int max) {}
+
+    /**
+     * An object that is or has been applied.
+     *
+     * @param digest empty to claim the object before it is applied
+     */
+    public record Claim(
+            String kind,
+            String id,
+            String file,
+            Optional<String> digest,
+            @OmitEmpty boolean created,
+            @OmitEmpty Map<String, String> notes) {}
+
+    /** The name of an object. */
+    public record Key(String kind, String id) {}
 
     /**
      * The folders with objects at or below a path, with those objects.
@@ -111,23 +153,18 @@ public final class Folders {
      * @param check whether the masters find out which objects were changed since they were applied
      */
     public List<Folder> list(String path, boolean check) {
-        return api.get(PATH + "?path=" + Paths.value(path) + "&check=" + check).get("folders").items().stream()
-                .map(Folder::new)
-                .toList();
+        return api.get(PATH + "?path=" + Paths.value(path) + "&check=" + check, Listing.class)
+                .folders();
     }
 
-    /**
-     * Records objects of a folder, and renews a preview.
-     *
-     * @param change a {@code FolderChange} of the OpenAPI description
-     */
-    public void record(String path, String name, Json change, boolean dryRun) {
-        repeated("PATCH", address(path, name, "") + "&dryRun=" + dryRun, change);
+    /** Records objects of a folder, and renews a preview. */
+    public void record(String path, String name, FolderChange change, boolean dryRun) {
+        repeated("PATCH", address(path, name, "") + "&dryRun=" + dryRun, change.json());
     }
 
     /** Drops the records of a folder. Its objects stay. */
-    public void forget(Folder folder) {
-        repeated("DELETE", address(folder.path(), folder.name(), ""), Json.MISSING);
+    public void forget(String path, String name) {
+        repeated("DELETE", address(path, name, ""), Json.MISSING);
     }
 
     /** Begins to remove a preview with all at its path. It is listed until that is done. */
@@ -136,8 +173,7 @@ public final class Folders {
     }
 
     private void repeated(String method, String path, Json body) {
-        AtomicInteger left = new AtomicInteger(OUTAGE_RETRIES);
-        Json unused = api.change(method, path, body, () -> left.getAndDecrement() > 0);
+        api.changeThroughFailover(method, path, body, OUTAGE_RETRIES);
     }
 
     private static String address(String path, String name, String part) {

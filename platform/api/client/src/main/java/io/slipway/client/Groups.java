@@ -1,6 +1,7 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,38 +18,20 @@ public final class Groups {
 
     /** The group with everything below it; {@code /} is the root. */
     public Optional<Json> find(String id) {
-        try {
-            return Optional.of(api.get(Paths.ofId(GROUPS, id)));
-        } catch (ClientException e) {
-            if (e.status() == 404) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ApiClient.unlessMissing(() -> api.get(Paths.ofId(GROUPS, id)));
     }
 
-    /** One change of a group. */
-    public record Version(Json json) {
-        /** Its time. */
-        public String version() {
-            return json.get("version").text("");
-        }
+    /**
+     * One change of a group.
+     *
+     * @param version its time
+     * @param commit the one that its release has recorded
+     * @param changes the apps and pods that it has changed
+     */
+    public record Version(String version, Optional<String> commit, List<MemberChange> changes) implements JsonRecord {}
 
-        /** The commit that its release has recorded. */
-        public Optional<String> commit() {
-            return json.get("commit").text();
-        }
-
-        /** The apps and pods that it has changed. */
-        public List<MemberChange> changes() {
-            return json.get("changes").items().stream()
-                    .map(one -> new MemberChange(
-                            one.get("id").text(""),
-                            one.get("first").flag(false),
-                            one.get("fields").texts()))
-                    .toList();
-        }
-    }
+    /** The changes of a group. */
+    public record Versions(List<Version> versions) {}
 
     /**
      * What has changed in one app or pod.
@@ -58,32 +41,26 @@ public final class Groups {
      */
     public record MemberChange(String id, boolean first, List<String> fields) {}
 
-    /** What a rollback would do. */
-    public record Rollback(Json json) {
-        /** The version that it goes back to. */
-        public String version() {
-            return json.get("version").text("");
-        }
+    /**
+     * What a rollback would do.
+     *
+     * @param version the one that it goes back to
+     * @param apps the definitions for {@link Releases#begin}, with their present numbers of instances
+     */
+    public record Rollback(String version, List<MemberChange> changes, List<KeptMember> kept, List<Json> apps)
+            implements JsonRecord {}
 
-        /** The definitions for {@link Releases#begin}. */
-        public List<Json> apps() {
-            return json.get("apps").items();
-        }
-
-        /** A sentence for each app or pod that keeps its present version, although it was different. */
-        public List<String> kept() {
-            return json.get("kept").items().stream()
-                    .map(one -> one.get("id").text("") + " stays as it is, because "
-                            + one.get("reason").text(""))
-                    .toList();
+    /** An app or pod that a rollback leaves as it is, although it was different. */
+    public record KeptMember(String id, String reason) {
+        /** Returns it as a sentence. */
+        public String text() {
+            return id + " stays as it is, because " + reason;
         }
     }
 
     /** The changes of the group's apps and pods, newest first. Scaling is left out. */
     public List<Version> history(String id) {
-        return api.get(Paths.ofId(TIMELINES, id) + "/history").get("versions").items().stream()
-                .map(Version::new)
-                .toList();
+        return api.get(Paths.ofId(TIMELINES, id) + "/history", Versions.class).versions();
     }
 
     /** Plans a rollback to a version of {@link #history}, or with an empty one to the previous. Changes nothing. */
@@ -97,8 +74,8 @@ public final class Groups {
     }
 
     static Rollback planRollback(ApiClient api, String of, String version, boolean withoutData) {
-        return new Rollback(
-                api.get(of + "/rollback?to=" + Paths.value(version) + (withoutData ? "&withoutData=true" : "")));
+        return api.get(
+                of + "/rollback?to=" + Paths.value(version) + (withoutData ? "&withoutData=true" : ""), Rollback.class);
     }
 
     /** Creates a group with its apps. */

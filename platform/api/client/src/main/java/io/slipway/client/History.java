@@ -1,9 +1,13 @@
 package io.slipway.client;
 
-import io.slipway.client.json.Json;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.client.json.JsonRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The last 24 hours: {@code /slipway/v1/history}. Thread-safe. */
 public final class History {
@@ -28,69 +32,68 @@ public final class History {
 
     /** Of all tasks. */
     public Chart cluster(Range range) {
-        return new Chart(api.get(PATH + "/cluster" + range.query()));
+        return api.get(PATH + "/cluster" + range.query(), Chart.class);
     }
 
     /** Of an app or pod, also one that has been removed. */
     public Chart service(String id, Range range) {
-        return new Chart(api.get(Paths.below(PATH + "/services", id) + range.query()));
+        return api.get(Paths.below(PATH + "/services", id) + range.query(), Chart.class);
     }
 
     /** Of an agent, by its id or host name. */
     public Chart node(String node, Range range) {
-        return new Chart(api.get(PATH + "/nodes/" + Paths.segment(node) + range.query()));
+        return api.get(PATH + "/nodes/" + Paths.segment(node) + range.query(), Chart.class);
     }
 
     /** Of the old and the new instances of a service, which may be empty if the release has only one. */
     public Chart release(String id, String service, Range range) {
-        return new Chart(
-                api.get(PATH + "/releases/" + Paths.segment(id) + range.query() + "&service=" + Paths.value(service)));
+        return api.get(
+                PATH + "/releases/" + Paths.segment(id) + range.query() + "&service=" + Paths.value(service),
+                Chart.class);
     }
 
     /** @param kind {@code deployment}, {@code scaling}, {@code failure} or {@code out-of-memory} */
     public record Mark(Instant time, String kind, String service, String text) {}
 
-    /** Series of figures with common times. */
-    public record Chart(Json json) {
-        public String id() {
-            return json.get("id").text("");
-        }
-
+    /**
+     * Series of figures with common times. A figure without any value is left out, and a gap in one is null.
+     *
+     * @param epochSeconds when each step begins
+     * @param figures of the subject; for a release, of its new instances
+     * @param oldFigures of a release's old instances
+     * @param marks the oldest first
+     */
+    public record Chart(
+            String id,
+            int stepSeconds,
+            @JsonProperty("times") List<Long> epochSeconds,
+            @JsonProperty("series") Map<String, List<@Nullable Number>> figures,
+            @JsonProperty("old") Optional<Map<String, List<@Nullable Number>>> oldFigures,
+            List<Mark> marks)
+            implements JsonRecord {
+        /** Returns the length of a step. */
         public Duration step() {
-            return Duration.ofSeconds(json.get("stepSeconds").number(0));
+            return Duration.ofSeconds(stepSeconds);
         }
 
-        /** When each step begins. */
+        /** Returns when each step begins. */
         public List<Instant> times() {
-            return json.get("times").items().stream()
-                    .map(time -> Instant.ofEpochSecond(time.number(0)))
-                    .toList();
+            return epochSeconds.stream().map(Instant::ofEpochSecond).toList();
         }
 
-        /** A figure such as {@code cpus}, with NaN in gaps; empty without any value. In a release, of new instances. */
+        /** Returns a figure such as {@code cpus}, with NaN in gaps; empty without any value. */
         public List<Double> series(String name) {
-            return values(json.at("series", name));
+            return values(figures, name);
         }
 
-        /** The same of a release's old instances. */
+        /** Returns the same of a release's old instances. */
         public List<Double> old(String name) {
-            return values(json.at("old", name));
+            return values(oldFigures.orElse(Map.of()), name);
         }
 
-        private static List<Double> values(Json series) {
-            return series.items().stream()
-                    .map(value -> value.decimal(Double.NaN))
-                    .toList();
-        }
-
-        /** The oldest first. */
-        public List<Mark> marks() {
-            return json.get("marks").items().stream()
-                    .map(one -> new Mark(
-                            Instant.parse(one.get("time").text("")),
-                            one.get("kind").text(""),
-                            one.get("service").text(""),
-                            one.get("text").text("")))
+        private static List<Double> values(Map<String, List<@Nullable Number>> all, String name) {
+            return all.getOrDefault(name, List.of()).stream()
+                    .map(value -> value == null ? Double.NaN : value.doubleValue())
                     .toList();
         }
     }

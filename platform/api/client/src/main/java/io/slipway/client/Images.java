@@ -1,6 +1,7 @@
 package io.slipway.client;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,17 @@ public final class Images {
      *
      * @param containers how many containers have it
      */
-    public record Image(String id, List<String> names, long bytes, long containers) {}
+    public record Image(String id, long bytes, Instant created, long containers, List<String> names) {}
+
+    /** The images of an agent. */
+    public record Listing(List<Image> images) {}
+
+    /**
+     * A question about an image.
+     *
+     * @param logins the text of a Docker configuration
+     */
+    public record Query(String image, Optional<String> logins) implements JsonRecord {}
 
     /**
      * What the registry of an image has told an agent's engine.
@@ -27,22 +38,41 @@ public final class Images {
      * @param problem empty if the engine can pull it
      * @param present whether the engine has an image of this name already
      */
-    public record Check(String problem, String digest, boolean present) {}
+    public record Check(String problem, String digest, boolean present, List<String> platforms) {}
 
-    /** The registries for all teams, each with {@code app}, {@code addresses} and maybe its own {@code certificate}. */
-    public List<Json> registries() {
-        return api.get("/slipway/v1/images/registries").get("registries").items();
+    /** The paths that an image declares as {@code VOLUME}s; empty while the agent is still pulling it. */
+    public record DeclaredVolumes(Optional<List<String>> volumes) {}
+
+    /**
+     * A registry for all teams.
+     *
+     * @param certificate the one that it has made itself (PEM)
+     */
+    public record Registry(String app, List<String> addresses, Optional<String> certificate) implements JsonRecord {}
+
+    /** All such registries. */
+    public record Registries(List<Registry> registries) {}
+
+    /** The images that all instances of an app or pod run, one for each container that has an image. */
+    public record Running(String id, List<ContainerImage> containers) {}
+
+    /** The image of a container, with its digest. */
+    public record ContainerImage(String name, String image) {}
+
+    /** The images that definitions, their kept versions and tasks need. */
+    public record Needed(List<String> images) {}
+
+    /** When teams were removed, by their names. They may exist again. */
+    public record RemovedTeams(Map<String, Instant> removed) {}
+
+    /** The registries for all teams. */
+    public List<Registry> registries() {
+        return api.get("/slipway/v1/images/registries", Registries.class).registries();
     }
 
     /** The images of an agent. Fails with the status 409 if it has no engine. */
     public List<Image> list(String agentId) {
-        return api.get(path(agentId)).get("images").items().stream()
-                .map(image -> new Image(
-                        image.get("id").text(""),
-                        image.get("names").texts(),
-                        image.get("bytes").number(0),
-                        image.get("containers").number(0)))
-                .toList();
+        return api.get(path(agentId), Listing.class).images();
     }
 
     /**
@@ -51,32 +81,22 @@ public final class Images {
      * @param logins the text of a Docker configuration; otherwise only the agent's own logins are tried
      */
     public Check check(String agentId, String image, Optional<String> logins) {
-        Json body = Json.object().with("image", image);
-        Json check = api.send(
-                "POST",
-                path(agentId) + "/check",
-                logins.map(text -> body.with("logins", text)).orElse(body));
-        return new Check(
-                check.get("problem").text(""),
-                check.get("digest").text(""),
-                check.get("present").flag(false));
+        return api.send("POST", path(agentId) + "/check", new Query(image, logins).json(), Check.class);
     }
 
     /**
-     * The images that all instances of an app or pod run, each with its digest, by the names of the containers. Fails
-     * with the status 409 while it is being changed, if an instance is not healthy, or if instances differ.
+     * The images that all instances of an app or pod run, each with its digest, by the names of the containers.
+     * Fails with the status 409 while it is being changed, if an instance is not healthy, or if instances differ.
      */
     public Map<String, String> running(String id) {
         Map<String, String> images = new LinkedHashMap<>();
-        api.get(Paths.below("/slipway/v1/images/running", id))
-                .get("containers")
-                .items()
-                .forEach(one ->
-                        images.put(one.get("name").text(""), one.get("image").text("")));
+        api.get(Paths.below("/slipway/v1/images/running", id), Running.class)
+                .containers()
+                .forEach(one -> images.put(one.name, one.image));
         return images;
     }
 
-    private static String path(String agentId) {
+    static String path(String agentId) {
         return "/agent/" + Paths.segment(agentId) + "/images";
     }
 }

@@ -1,8 +1,10 @@
 package io.slipway.client;
 
-import io.slipway.client.json.Json;
-import java.math.BigDecimal;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.client.json.JsonRecord;
+import io.slipway.client.json.OmitEmpty;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -10,86 +12,79 @@ import java.util.TreeMap;
 /**
  * A token with which an agent gets its certificate.
  *
- * @param json the complete object
+ * @param id the public part of the token
+ * @param name the only agent that can use it; empty if any new agent can
+ * @param usedBy the agent that has used it; empty if none has
+ * @param state {@code valid}, {@code used} or {@code expired}
+ * @param token the complete token, which only the response to its creation has
+ * @param caFingerprint the value for the agent's setting {@code ca-fingerprint}, in that response too
  */
-public record JoinToken(Json json) {
-    /** The public part of the token. */
-    public String id() {
-        return json.get("id").text("");
-    }
-
-    /** The complete token. Only available when it was created; otherwise empty. */
-    public String token() {
-        return json.get("token").text("");
-    }
-
+public record JoinToken(
+        String id,
+        String role,
+        Instant made,
+        Instant expires,
+        @OmitEmpty String name,
+        @JsonProperty("used_by") @OmitEmpty String usedBy,
+        @JsonProperty("used_at") Optional<Instant> usedAt,
+        String state,
+        Optional<Reuse> reusable,
+        @OmitEmpty String token,
+        @JsonProperty("ca_fingerprint") @OmitEmpty String caFingerprint)
+        implements JsonRecord {
     /**
-     * The value for the agent's setting {@code ca-fingerprint}. Only available when the token was created; otherwise
-     * empty.
+     * What a token for several agents allows.
+     *
+     * @param uses how many agents it can admit; empty for any number
+     * @param used how many it has admitted
      */
-    public String caFingerprint() {
-        return json.get("ca_fingerprint").text("");
-    }
+    public record Reuse(Optional<Integer> uses, long used, Machine.Terms terms) {}
 
-    /** The name of the only agent that can use the token; empty if any new agent can. */
-    public String name() {
-        return json.get("name").text("");
-    }
+    /** The request for a token for one agent. */
+    public record Request(Optional<String> role, Optional<String> expires, Optional<String> name)
+            implements JsonRecord {}
 
-    public Instant expires() {
-        return Instant.parse(json.get("expires").text(Instant.EPOCH.toString()));
-    }
+    /** All tokens. */
+    public record Listing(List<JoinToken> tokens) {}
 
-    /** {@code valid}, {@code used} or {@code expired}. */
-    public String state() {
-        return json.get("state").text("");
-    }
-
-    /** The agent that has used the token; empty if none has. */
-    public String usedBy() {
-        return json.get("used_by").text("");
-    }
-
-    /** Whether several agents can use it. */
+    /** Returns whether several agents can use it. */
     public boolean isReusable() {
-        return json.get("reusable").isObject();
+        return reusable.isPresent();
     }
 
-    /** Whether it is valid until it is revoked; {@link #expires} is then in the year 9999. */
+    /** Returns whether it is valid until it is revoked; {@link #expires} is then in the year 9999. */
     public boolean neverExpires() {
-        return json.get("expires").text("").startsWith("9999-");
+        return expires.toString().startsWith("9999-");
     }
 
-    /** How many agents a reusable token can admit; empty for any number. */
+    /** Returns how many agents a reusable token can admit; empty for any number. */
     public Optional<Integer> uses() {
-        return json.at("reusable", "uses").number().map(BigDecimal::intValue);
+        return reusable.flatMap(Reuse::uses);
     }
 
-    /** How many agents a reusable token has admitted. */
+    /** Returns how many agents a reusable token has admitted. */
     public long used() {
-        return json.at("reusable", "used").number(0);
+        return reusable.map(Reuse::used).orElse(0L);
     }
 
-    /** The attributes of a reusable token's agents, the pool among them. */
+    /** Returns the attributes of a reusable token's agents, the pool among them. */
     public Map<String, String> attributes() {
-        Map<String, String> all = new TreeMap<>();
-        json.at("reusable", "terms", "attributes").fields().forEach((name, value) -> all.put(name, value.text("")));
-        return all;
+        return new TreeMap<>(reusable.map(reuse -> reuse.terms.attributes()).orElse(Map.of()));
     }
 
-    /** Whether a reusable token's agents are public ones. */
+    /** Returns whether a reusable token's agents are public ones. */
     public boolean isPublic() {
-        return json.at("reusable", "terms", "public").flag(false);
+        return reusable.filter(reuse -> reuse.terms.isPublic()).isPresent();
     }
 
-    /** The release that the token's cloud-init file installs; empty if it has no such file. */
+    /** Returns the release that the token's cloud-init file installs; empty if it has no such file. */
     public Optional<String> release() {
-        return json.at("reusable", "terms", "release").text();
+        return reusable.flatMap(reuse -> reuse.terms.release());
     }
 
     /** Does not contain the secret. */
     @Override
     public String toString() {
-        return "join token " + id();
+        return "join token " + id;
     }
 }

@@ -16,7 +16,7 @@ public final class JoinTokens {
 
     /** All tokens, newest last. */
     public List<JoinToken> list() {
-        return api.get(PATH).get("tokens").items().stream().map(JoinToken::new).toList();
+        return api.get(PATH, JoinToken.Listing.class).tokens();
     }
 
     /**
@@ -26,27 +26,23 @@ public final class JoinTokens {
      * @param expires the validity, such as {@code 1h}
      */
     public JoinToken create(Optional<String> name, String expires) {
-        Json body = Json.object().with("role", "agent").with("expires", expires);
-        return new JoinToken(api.send("POST", PATH, name.isPresent() ? body.with("name", name.get()) : body));
+        return api.send(
+                "POST",
+                PATH,
+                new JoinToken.Request(Optional.of("agent"), Optional.of(expires), name).json(),
+                JoinToken.class);
     }
 
     /** Creates a token for several agents. */
     public JoinToken create(ReusableToken token) {
-        return new JoinToken(api.send("POST", "/system/v1/reusable-join-tokens", token.json()));
+        return api.send("POST", "/system/v1/reusable-join-tokens", token.json(), JoinToken.class);
     }
 
     /** The agents that joined with reusable tokens; none in a cluster without TLS. */
     public List<Machine> machines() {
-        try {
-            return api.get("/system/v1/machines").get("machines").items().stream()
-                    .map(Machine::new)
-                    .toList();
-        } catch (ClientException e) {
-            if (e.status() == 404) {
-                return List.of();
-            }
-            throw e;
-        }
+        return ApiClient.unlessMissing(() ->
+                        api.get("/system/v1/machines", Machine.Listing.class).machines())
+                .orElse(List.of());
     }
 
     /**

@@ -12,16 +12,8 @@ import java.util.Optional;
  * @param problems what is missing for that in an encrypted log
  */
 public record LogEncryption(Optional<String> key, boolean complete, List<String> problems) {
-    static LogEncryption of(Json json) {
-        return new LogEncryption(
-                json.get("key").text(),
-                json.get("complete").flag(false),
-                json.get("problems").items().stream()
-                        .map(problem -> problem.text(""))
-                        .toList());
-    }
 
-    /** For scripts. */
+    /** For scripts, which get a missing key as null. */
     public Json json() {
         return Json.object()
                 .with("key", key.map(Json::of).orElse(Json.NULL))

@@ -1,6 +1,6 @@
 package io.slipway.client;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
 
 /**
  * The format level of a cluster's log.
@@ -8,19 +8,14 @@ import io.slipway.client.json.Json;
  * @param level what the masters write
  * @param latest the highest level that the leader's release supports
  */
-public record LogFormat(int level, int latest) {
-    static LogFormat of(Json json) {
-        return new LogFormat(
-                (int) json.get("level").number(0), (int) json.get("latest").number(0));
+public record LogFormat(int level, int latest, boolean finalized) implements JsonRecord {
+    /** An upgrade is finalized when the level is the latest. */
+    public LogFormat(int level, int latest) {
+        this(level, latest, level >= latest);
     }
 
-    /** Whether no upgrade waits to be finalized. */
+    /** Returns whether no upgrade waits to be finalized. */
     public boolean isFinalized() {
         return level >= latest;
-    }
-
-    /** As the API returns it. */
-    public Json json() {
-        return Json.object().with("level", level).with("latest", latest).with("finalized", isFinalized());
     }
 }

@@ -1,6 +1,6 @@
 package io.slipway.client;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -64,41 +64,31 @@ public final class Logs {
         }
     }
 
-    /** A line of output. */
-    public record Line(Json json) {
-        /** When it was written. Empty only for lines that were read from a file. */
-        public Optional<Instant> time() {
-            return json.get("time").text().map(Instant::parse);
-        }
-
-        /** Whether it may be much older than its time, because its agent was not running. */
-        public boolean approximate() {
-            return json.get("approximate").flag(false);
-        }
-
-        /** The id of its task. */
-        public String task() {
-            return json.get("task").text("");
-        }
-
-        /** {@code stdout} or {@code stderr}. */
-        public String stream() {
-            return json.get("stream").text("");
-        }
-
-        /** Without its line break. Escape it before printing. */
-        public String text() {
-            return json.get("text").text("");
-        }
-
-        /** Whether it is a piece of a very long line, and not the last. */
-        public boolean continued() {
-            return json.get("continued").flag(false);
-        }
-
-        /** Whether its end has not been written yet. The next page has it again. */
-        public boolean unfinished() {
-            return json.get("unfinished").flag(false);
+    /**
+     * A line of output.
+     *
+     * @param time when it was written; only empty for lines that were read from a file
+     * @param stream {@code stdout} or {@code stderr}
+     * @param position its start in the stream
+     * @param text without its line break; escape it before printing
+     * @param approximate whether it may be much older than its time, because its agent was not running
+     * @param continued whether it is a piece of a very long line, and not the last
+     * @param unfinished whether its end has not been written yet; the next page has it again
+     */
+    public record Line(
+            Optional<Instant> time,
+            String task,
+            String node,
+            String stream,
+            long position,
+            String text,
+            boolean approximate,
+            boolean continued,
+            boolean unfinished)
+            implements JsonRecord {
+        /** Returns a copy with another text. */
+        public Line withText(String other) {
+            return new Line(time, task, node, stream, position, other, approximate, continued, unfinished);
         }
     }
 
@@ -106,44 +96,48 @@ public final class Logs {
      * Output that could not be searched.
      *
      * @param cause {@code deleted}, {@code time-limit}, {@code unreadable} or {@code unreachable}
+     * @param until it has no line after this time
      */
-    public record Gap(String node, String cause, String message) {}
+    public record Gap(String node, String cause, String message, Optional<Instant> until) {}
 
-    /** An answer. */
-    public record Page(Json json) {
-        /** Oldest first. */
-        public List<Line> lines() {
-            return json.get("lines").items().stream().map(Line::new).toList();
-        }
+    /**
+     * The response to a search.
+     *
+     * @param lines oldest first
+     * @param more whether a limit has left out lines: older ones of a search, newer ones of {@link Logs#next}
+     * @param tasks how many tasks were searched
+     * @param unsearched what is missing, and why
+     * @param cursor the body of the request for the next lines
+     */
+    public record Page(List<Line> lines, boolean more, int tasks, List<Gap> unsearched, Cursor cursor)
+            implements JsonRecord {}
 
-        /** Whether a limit has left out lines: older ones of a search, newer ones of {@link Logs#next}. */
-        public boolean more() {
-            return json.get("more").flag(false);
-        }
-
-        /** How many tasks were searched. */
-        public long tasks() {
-            return json.get("tasks").number(0);
-        }
-
-        /** What is missing, and why. */
-        public List<Gap> unsearched() {
-            return json.get("unsearched").items().stream()
-                    .map(gap -> new Gap(
-                            gap.get("node").text(""),
-                            gap.get("cause").text(""),
-                            gap.get("message").text("")))
-                    .toList();
+    /**
+     * Where a follower continues.
+     *
+     * @param time where it begins on other agents
+     */
+    public record Cursor(Instant time, Map<String, AgentCursor> agents) implements JsonRecord {
+        /** Returns where it continues on one agent. */
+        public AgentCursor of(String agent) {
+            return agents.getOrDefault(agent, new AgentCursor(time, Map.of()));
         }
     }
 
+    /**
+     * Where a follower continues on one agent.
+     *
+     * @param time of the response; tasks that had ended by then and were read to their end have no position
+     */
+    public record AgentCursor(Instant time, Map<String, Long> positions) {}
+
     /** The newest matching lines. */
     public Page search(Search search) {
-        return new Page(api.get(search.url()));
+        return api.get(search.url(), Page.class);
     }
 
     /** The matching lines that were written after an earlier answer to the same search. Does not wait for any. */
     public Page next(Search search, Page before) {
-        return new Page(api.send("POST", search.url(), before.json().get("cursor")));
+        return api.send("POST", search.url(), before.cursor().json(), Page.class);
     }
 }

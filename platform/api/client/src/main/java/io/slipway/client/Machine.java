@@ -1,46 +1,48 @@
 package io.slipway.client;
 
-import io.slipway.client.json.Json;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.client.json.JsonRecord;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * An agent that joined with a reusable token.
  *
- * @param json the complete object
+ * @param name its hostname
+ * @param key the fingerprint of its key
+ * @param token the id of the token with which it joined
+ * @param state {@code active}, {@code silent}, {@code unreachable}, {@code switched-off} or {@code unregistered}
+ * @param version of Slipway; empty while it is not registered
+ * @param holdsData whether it has volumes, and so is never forgotten
  */
-public record Machine(Json json) {
-    /** Its hostname. */
-    public String name() {
-        return json.get("name").text("");
-    }
+public record Machine(
+        String name,
+        String key,
+        String token,
+        @JsonProperty("joined_at") Instant joinedAt,
+        String state,
+        Optional<String> version,
+        @JsonProperty("holds_data") boolean holdsData,
+        Terms terms)
+        implements JsonRecord {
+    /**
+     * What a reusable token sets for its agents.
+     *
+     * @param release the one that its cloud-init file installs; empty if it has no such file
+     */
+    public record Terms(
+            Map<String, String> attributes,
+            @JsonProperty("public") boolean isPublic,
+            @JsonProperty("forget_after_seconds") long forgetAfterSeconds,
+            Optional<String> release) {}
 
-    /** The fingerprint of its key. */
-    public String key() {
-        return json.get("key").text("");
-    }
+    /** All such agents. */
+    public record Listing(List<Machine> machines) {}
 
-    /** The id of the token with which it joined. */
-    public String token() {
-        return json.get("token").text("");
-    }
-
-    /** {@code active}, {@code silent}, {@code unreachable}, {@code switched-off} or {@code unregistered}. */
-    public String state() {
-        return json.get("state").text("");
-    }
-
-    /** Its version of Slipway; empty while it is not registered. */
-    public Optional<String> version() {
-        return json.get("version").text();
-    }
-
-    /** The release that its cloud-init file has installed; empty if it was set up in another way. */
+    /** Returns the release that its cloud-init file has installed; empty if it was set up in another way. */
     public Optional<String> release() {
-        return json.at("terms", "release").text();
-    }
-
-    /** Whether it has volumes, and so is never forgotten. */
-    public boolean holdsData() {
-        return json.get("holds_data").flag(false);
+        return terms.release;
     }
 }

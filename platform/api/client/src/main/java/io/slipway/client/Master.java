@@ -1,57 +1,52 @@
 package io.slipway.client;
 
-import io.slipway.client.json.Json;
-import java.util.OptionalLong;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.client.json.JsonRecord;
+import io.slipway.client.json.OmitEmpty;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * A master, as seen by the one that answered.
+ * A master, as seen by the one that has responded.
  *
- * @param json the complete object
+ * @param id never changes
+ * @param host with the port, its address for the other masters
+ * @param role {@code leader}, {@code follower} or {@code candidate}
+ * @param lag how many entries of the log it has not received yet; empty if that is unknown
+ * @param silentMs the time since its last response to the leader; empty if that is unknown
+ * @param version of Slipway; like the commit, empty if it is unknown
+ * @param url that of its API port; empty if it has never led
  */
-public record Master(Json json) {
-    /** The id, which never changes. */
-    public String id() {
-        return json.get("id").text("");
-    }
+public record Master(
+        String id,
+        String host,
+        int port,
+        String role,
+        long term,
+        @JsonProperty("last_index") Optional<Long> lastIndex,
+        Optional<Long> lag,
+        @JsonProperty("silent_ms") Optional<Long> silentMs,
+        @OmitEmpty String version,
+        @OmitEmpty String commit,
+        @OmitEmpty String url)
+        implements JsonRecord {
+    /** All masters. */
+    public record Listing(
+            Optional<String> leader,
+            @JsonProperty("last_backup") Optional<Instant> lastBackup,
+            List<Master> masters) {}
 
-    /** The address for the other masters, {@code host:port}. */
+    /**
+     * The request that adds a master.
+     *
+     * @param replace the master whose place it takes
+     */
+    public record NewMember(Optional<String> id, Optional<String> host, Optional<Long> port, Optional<String> replace)
+            implements JsonRecord {}
+
+    /** Returns the address for the other masters, {@code host:port}. */
     public String address() {
-        return json.get("host").text("") + ":" + json.get("port").number(0);
-    }
-
-    /** {@code leader}, {@code follower} or {@code candidate}. */
-    public String role() {
-        return json.get("role").text("");
-    }
-
-    /** Its version of Slipway; empty if it is not known. */
-    public String version() {
-        return json.get("version").text("");
-    }
-
-    /** The commit of its build; empty if it is not known. */
-    public String commit() {
-        return json.get("commit").text("");
-    }
-
-    /** The URL of its front door; empty if it has never led. */
-    public String url() {
-        return json.get("url").text("");
-    }
-
-    /** How many entries of the log this master has not received yet; empty if this is unknown. */
-    public OptionalLong lag() {
-        return known("lag");
-    }
-
-    /** The time since its last response to the leader; empty if this is unknown. */
-    public OptionalLong silentMs() {
-        return known("silent_ms");
-    }
-
-    private OptionalLong known(String field) {
-        return json.get(field).isMissing()
-                ? OptionalLong.empty()
-                : OptionalLong.of(json.get(field).number(0));
+        return host + ":" + port;
     }
 }

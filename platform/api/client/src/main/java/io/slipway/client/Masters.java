@@ -20,7 +20,7 @@ public final class Masters {
 
     /** All masters. */
     public List<Master> list() {
-        return api.get(PATH).get("masters").items().stream().map(Master::new).toList();
+        return api.get(PATH, Master.Listing.class).masters();
     }
 
     /** The leader; empty if there is none. */
@@ -37,8 +37,10 @@ public final class Masters {
      * @return whether the change is complete; if not, it continues, and {@link #list} shows the result
      */
     public boolean add(String id, String host, int port, Optional<String> replaced) {
-        Json body = Json.object().with("id", id).with("host", host).with("port", port);
-        return done(api.send("POST", PATH, replaced.isPresent() ? body.with("replace", replaced.get()) : body));
+        return done(api.send(
+                "POST",
+                PATH,
+                new Master.NewMember(Optional.of(id), Optional.of(host), Optional.of((long) port), replaced).json()));
     }
 
     /**
@@ -51,8 +53,8 @@ public final class Masters {
         return done(api.send("DELETE", PATH + "/" + Paths.segment(id) + (force ? "?force=true" : ""), Json.MISSING));
     }
 
-    private static boolean done(Json answer) {
-        return answer.get("masters").isArray();
+    private static boolean done(Json response) {
+        return !ApiClient.decode(response, Master.Listing.class, PATH).masters().isEmpty();
     }
 
     /** The complete state of the cluster, as the content of a file for {@code slipway restore}. */
@@ -64,7 +66,7 @@ public final class Masters {
 
     /** The format level of the log. */
     public LogFormat logFormat() {
-        return LogFormat.of(api.get(FORMAT));
+        return api.get(FORMAT, LogFormat.class);
     }
 
     /** The {@link #logFormat}; never empty. */
@@ -78,12 +80,12 @@ public final class Masters {
      * @throws ClientException if a master or an agent is not upgraded, or a master does not respond
      */
     public LogFormat finalizeUpgrade() {
-        return LogFormat.of(api.send("POST", FORMAT + "/finalize", Json.object()));
+        return api.send("POST", FORMAT + "/finalize", Json.object(), LogFormat.class);
     }
 
     /** Whether the log is encrypted. */
     public LogEncryption encryption() {
-        return LogEncryption.of(api.get(ENCRYPTION));
+        return api.get(ENCRYPTION, LogEncryption.class);
     }
 
     /**
@@ -93,6 +95,6 @@ public final class Masters {
      * @throws ClientException if a master lacks the key or does not respond
      */
     public LogEncryption encrypt() {
-        return LogEncryption.of(api.send("POST", ENCRYPTION, Json.object()));
+        return api.send("POST", ENCRYPTION, Json.object(), LogEncryption.class);
     }
 }

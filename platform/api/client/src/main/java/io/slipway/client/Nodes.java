@@ -1,7 +1,10 @@
 package io.slipway.client;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,8 +13,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Agents and their tasks: {@code /mesos/slaves}, {@code /mesos/api/v1} and {@code /agent/<id>/state}. Thread-safe. */
+/**
+ * Agents and their tasks: {@code /mesos/slaves}, {@code /mesos/api/v1} and {@code /agent/<id>/state}. Thread-safe.
+ */
 public final class Nodes {
+    private static final String REVOKED = "/system/v1/revoked-agents";
+
     private final ApiClient api;
 
     Nodes(ApiClient api) {
@@ -42,9 +49,7 @@ public final class Nodes {
      */
     public Optional<String> javaProblem(String agentId, String versions) {
         String bundled = new Bundles(api)
-                .list().stream()
-                        .flatMap(bundle -> bundle.get("runtimes").texts().stream())
-                        .collect(Collectors.joining(","));
+                .list().stream().flatMap(bundle -> bundle.runtimes().stream()).collect(Collectors.joining(","));
         String query = "?versions=" + Paths.segment(versions) + "&bundled=" + Paths.segment(bundled);
         return api.get("/agent/" + Paths.segment(agentId) + "/java" + query)
                 .get("problem")
@@ -129,31 +134,44 @@ public final class Nodes {
      * @return whether the cluster knew the agent
      */
     public boolean revoke(String hostname) {
-        try {
-            return api.send("POST", "/system/v1/revoked-agents", Json.object().with("name", hostname))
-                    .get("admitted")
-                    .flag(false);
-        } catch (ClientException e) {
-            if (e.status() == 404) {
-                return false;
-            }
-            throw e;
-        }
+        return ApiClient.unlessMissing(
+                        () -> api.send("POST", REVOKED, new AgentName(Optional.of(hostname)).json(), Revocation.class)
+                                .admitted())
+                .orElse(false);
     }
+
+    /** The request to revoke the certificates of an agent. */
+    public record AgentName(Optional<String> name) implements JsonRecord {}
+
+    /**
+     * The response to it.
+     *
+     * @param admitted whether the cluster knew the agent
+     */
+    public record Revocation(String name, boolean admitted) {}
+
+    /**
+     * An agent whose certificates are revoked.
+     *
+     * @param key the fingerprint of its key; may be empty
+     */
+    public record RevokedAgent(
+            String name,
+            String key,
+            @JsonProperty("revoked_at") Instant revokedAt) {}
+
+    /** All such agents. */
+    public record RevokedAgents(List<RevokedAgent> agents) {}
 
     /** The fingerprints of the keys whose certificates were revoked; empty in a cluster without certificates. */
     public Set<String> revokedKeys() {
-        try {
-            return api.get("/system/v1/revoked-agents").get("agents").items().stream()
-                    .map(agent -> agent.get("key").text(""))
-                    .filter(key -> !key.isEmpty())
-                    .collect(Collectors.toSet());
-        } catch (ClientException e) {
-            if (e.status() == 404) {
-                return Set.of();
-            }
-            throw e;
-        }
+        return ApiClient.unlessMissing(
+                        () -> api.get(REVOKED, RevokedAgents.class).agents())
+                .orElse(List.of())
+                .stream()
+                .map(RevokedAgent::key)
+                .filter(key -> !key.isEmpty())
+                .collect(Collectors.toSet());
     }
 
     private void operate(String type, String member, Json body) {

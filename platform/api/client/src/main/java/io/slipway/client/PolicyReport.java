@@ -1,49 +1,30 @@
 package io.slipway.client;
 
-import io.slipway.client.json.Json;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.client.json.JsonRecord;
 import java.util.List;
 
 /**
  * What policies, or a change of them, mean for existing workloads.
  *
- * @param json the complete answer
+ * @param enforces false while policies are only reported
+ * @param refused those that cannot start tasks
+ * @param isolated those whose next tasks are isolated, unlike their present ones
+ * @param names in words, the names in the network that workloads keep, but that a developer could not add
  */
-public record PolicyReport(Json json) {
+public record PolicyReport(
+        @JsonProperty("enforce") boolean enforces, List<Refused> refused, List<Isolated> isolated, List<String> names)
+        implements JsonRecord {
     /**
      * A workload that asks for more than its policy allows.
      *
-     * @param wishes each as {@code field: power}
-     * @param command with which an admin allows them
+     * @param command with which an admin allows that
      */
-    public record Refused(String kind, String path, List<String> wishes, String command) {}
+    public record Refused(String path, String kind, List<Power> wishes, String command) {}
 
-    /** False while policies are only reported. */
-    public boolean enforces() {
-        return json.get("enforce").flag(false);
-    }
+    /** A power that a workload asks for, and the field with which it does. */
+    public record Power(String field, String permit) {}
 
-    public List<Refused> refused() {
-        return json.get("refused").items().stream()
-                .map(one -> new Refused(
-                        one.get("kind").text(""),
-                        one.get("path").text(""),
-                        one.get("wishes").items().stream()
-                                .map(wish -> wish.get("field").text("") + ": "
-                                        + wish.get("permit").text(""))
-                                .toList(),
-                        one.get("command").text("")))
-                .toList();
-    }
-
-    /** The workloads that are isolated from their next start on, such as {@code app /shop/api}. */
-    public List<String> isolated() {
-        return json.get("isolated").items().stream()
-                .map(one -> one.get("kind").text("") + " " + one.get("path").text(""))
-                .toList();
-    }
-
-    /** In words, the names in the network that workloads keep, but that a developer could not add. */
-    public List<String> names() {
-        return json.get("names").texts();
-    }
+    /** A workload that is isolated from its next start on. */
+    public record Isolated(String path, String kind) {}
 }

@@ -1,79 +1,52 @@
 package io.slipway.client;
 
-import io.slipway.client.json.Json;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.client.json.JsonRecord;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Everything in the cluster that needs a person: {@code /slipway/v1/problems}.
  *
- * @param json the complete response
+ * @param problems critical ones first, then the newest
+ * @param total how many match, whatever the limit
+ * @param unchecked what the leader cannot check now, such as {@code agent 10.0.0.5}; earlier problems of it stay in
+ *     the list
+ * @param at when the list was made, by the leader's clock
  */
-public record ProblemReport(Json json) {
-    /** Critical problems first, then the newest. */
-    public List<Item> problems() {
-        return json.get("problems").items().stream().map(Item::new).toList();
-    }
-
-    /** What the leader cannot check now, such as {@code agent 10.0.0.5}; earlier problems of it stay in the list. */
-    public List<String> unchecked() {
-        return json.get("unchecked").texts();
-    }
-
-    /** When the list was made, by the leader's clock. */
-    public Instant at() {
-        return Instant.parse(json.get("at").text(""));
-    }
-
+public record ProblemReport(List<Item> problems, int total, List<String> unchecked, Instant at) implements JsonRecord {
     /**
      * One problem.
      *
-     * @param json the complete object
+     * @param id the same for as long as it lasts
+     * @param kind such as {@code disk-full}
+     * @param severity {@code critical} or {@code warning}
+     * @param subject the app, job, node or other thing that has it
+     * @param path that of its workload; empty for a problem of the cluster
+     * @param cause one sentence
+     * @param next the command to run next
+     * @param causeCode what is behind it, such as {@code crash-loop}, if its kind has several causes
      */
-    public record Item(Json json) {
-        /** The same for as long as it lasts. */
-        public String id() {
-            return json.get("id").text("");
-        }
-
-        /** Such as {@code disk-full}. */
-        public String kind() {
-            return json.get("kind").text("");
-        }
-
-        /** What is behind it, such as {@code crash-loop}; its kind if that has only one cause. */
+    public record Item(
+            String id,
+            String kind,
+            String severity,
+            String subject,
+            String path,
+            String cause,
+            Instant since,
+            String next,
+            @JsonProperty("code") Optional<String> causeCode)
+            implements JsonRecord {
+        /** Returns what is behind it; its kind if that has only one cause. */
         public String code() {
-            return json.get("code").text(kind());
+            return causeCode.orElse(kind);
         }
 
-        /** The app, job, node or other thing that has it. */
-        public String subject() {
-            return json.get("subject").text("");
-        }
-
-        /** That of its workload; empty for a problem of the cluster. */
-        public String path() {
-            return json.get("path").text("");
-        }
-
-        /** One sentence. */
-        public String cause() {
-            return json.get("cause").text("");
-        }
-
-        /** The command to run next. */
-        public String next() {
-            return json.get("next").text("");
-        }
-
-        /** Whether something does not work; otherwise it is a warning. */
+        /** Returns whether something does not work; otherwise it is a warning. */
         public boolean critical() {
-            return json.get("severity").text("").equals("critical");
-        }
-
-        /** Its start. */
-        public Instant since() {
-            return Instant.parse(json.get("since").text(""));
+            return severity.equals("critical");
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,41 +16,44 @@ public final class Production {
         this.api = api;
     }
 
-    /** Something that works today, and costs data, traffic or isolation at the first failure. */
-    public record Gap(Json json) {
-        /** Such as {@code no-heartbeat} or {@code no-login:/shop/kafka}. */
-        public String id() {
-            return json.get("id").text("");
-        }
-
-        public String cause() {
-            return json.get("cause").text("");
-        }
-
-        /** The command that closes it. */
-        public String next() {
-            return json.get("next").text("");
-        }
-
-        /** Why it was accepted; empty if it is open. */
+    /**
+     * Something that works today, and costs data, traffic or isolation at the first failure.
+     *
+     * @param id such as {@code no-heartbeat} or {@code no-login:/shop/kafka}
+     * @param path of the workload; empty for a gap of the cluster
+     * @param next the command that closes it
+     * @param accepted empty while it is open
+     */
+    public record Gap(String id, String kind, String path, String cause, String next, Optional<Acceptance> accepted)
+            implements JsonRecord {
+        /** Returns why it was accepted; empty if it is open. */
         public Optional<String> reason() {
-            return json.at("accepted", "reason").text();
+            return accepted.map(Acceptance::reason);
         }
 
-        /** Who has accepted it; empty if it is open, or the cluster has no logins. */
+        /** Returns who has accepted it; empty if it is open, or the cluster has no logins. */
         public String acceptedBy() {
-            return json.at("accepted", "by").text("");
+            return accepted.map(Acceptance::by).orElse("");
         }
     }
 
+    /** Why a gap may stay, and who has said so. */
+    public record Acceptance(String reason, String by, Instant at) {}
+
+    /** The gaps that the caller sees. */
+    public record Gaps(List<Gap> gaps) {}
+
+    /** The request that accepts a gap. */
+    public record Reason(Optional<String> reason) implements JsonRecord {}
+
     /** The open and the accepted gaps that the caller sees. */
     public List<Gap> gaps() {
-        return api.get(PATH).get("gaps").items().stream().map(Gap::new).toList();
+        return api.get(PATH, Gaps.class).gaps();
     }
 
     /** @throws ClientException with status 404 if the cluster has no such gap */
     public void accept(String gap, String reason) {
-        api.send("PUT", accepted(gap), Json.object().with("reason", reason));
+        api.send("PUT", accepted(gap), new Reason(Optional.of(reason)).json());
     }
 
     /** Takes an acceptance back. */

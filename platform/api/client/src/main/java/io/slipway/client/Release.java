@@ -1,15 +1,47 @@
 package io.slipway.client;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
+import io.slipway.client.json.OmitEmpty;
+import io.slipway.http.paths.Tree;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * A release of new versions of apps.
+ * A release of new versions of apps. Times are in ISO 8601.
  *
- * @param json the complete object
+ * @param state one of the constants here, {@code failed} or {@code rollback-failed}
+ * @param since when the state last changed
+ * @param hasEnded whether the state is final
+ * @param problem why it has failed
+ * @param rollbackProblem why the rollback has failed
+ * @param stage where a blue-green or canary release is, or last was
+ * @param jobs those that have to succeed before requests move
+ * @param deployments their ids: one for the new version, and one for a rollback
+ * @param changes like the warnings, only in the response to its start; see {@link #plan}
+ * @param policy the fields of its {@link ReleasePolicy}
  */
-public record Release(Json json) {
+public record Release(
+        String id,
+        String state,
+        String startedAt,
+        String since,
+        @JsonProperty("ended") boolean hasEnded,
+        int failedTasks,
+        Optional<Problem> problem,
+        Optional<Problem> rollbackProblem,
+        Optional<Stage> stage,
+        @OmitEmpty List<JobStatus> jobs,
+        List<String> deployments,
+        @JsonProperty("apps") List<AppStatus> appStatus,
+        @OmitEmpty List<ReleasePlan.AppChange> changes,
+        @OmitEmpty List<String> warnings,
+        @OmitEmpty List<ReleasePlan.CodedWarning> codedWarnings,
+        @JsonAnyGetter @Tree("ReleasePolicy") Map<String, Json> policy)
+        implements JsonRecord {
     /** The new version is being deployed, or is being checked. */
     public static final String DEPLOYING = "deploying";
 
@@ -22,131 +54,35 @@ public record Release(Json json) {
     /** The previous version is live again. */
     public static final String ROLLED_BACK = "rolled-back";
 
-    public String id() {
-        return json.get("id").text("");
-    }
-
-    /** The state: one of the constants above, {@code failed} or {@code rollback-failed}. */
-    public String state() {
-        return json.get("state").text("");
-    }
-
-    /** Whether the state is final. */
-    public boolean hasEnded() {
-        return json.get("ended").flag(false);
-    }
-
-    /** The start time, ISO-8601. */
-    public String startedAt() {
-        return json.get("startedAt").text("");
-    }
-
-    /** When the state last changed, ISO-8601. */
-    public String since() {
-        return json.get("since").text("");
-    }
-
-    /** The ids of the apps. */
-    public List<String> apps() {
-        return json.get("apps").items().stream()
-                .map(app -> app.get("id").text(""))
-                .toList();
-    }
-
-    /** The URLs at which edge serves one of its apps. Only {@link Releases#get} of a live release has them. */
-    public List<String> urls(String app) {
-        return ofApp(app).get("urls").texts();
-    }
-
-    /** The version that it has given to an app; empty if it has not changed the app. */
-    public Optional<String> newVersion(String app) {
-        return ofApp(app)
-                .get("version")
-                .text()
-                .filter(version ->
-                        !version.equals(ofApp(app).get("versionBefore").text("")));
-    }
-
-    /** Whether both versions of an app serve with the instances that they should have; empty unless it runs two. */
-    public Optional<Boolean> isSettled(String app) {
-        return Optional.of(ofApp(app).get("settled"))
-                .filter(settled -> !settled.isMissing())
-                .map(settled -> settled.flag(false));
-    }
-
-    private Json ofApp(String id) {
-        return json.get("apps").items().stream()
-                .filter(app -> app.get("id").text("").equals(id))
-                .findFirst()
-                .orElse(Json.MISSING);
-    }
-
-    /** The ids of its deployments: one for the new version, and one for a rollback. */
-    public List<String> deployments() {
-        return json.get("deployments").texts();
-    }
-
-    /** Where a blue-green or canary release is, or last was. */
-    public Optional<Stage> stage() {
-        Json stage = json.get("stage");
-        return stage.isObject()
-                ? Optional.of(new Stage(
-                        stage.get("phase").text(""),
-                        (int) stage.get("step").number(0),
-                        json.get("steps").items().size() + 1,
-                        (int) stage.get("weight").number(0),
-                        stage.get("since").text(""),
-                        stage.get("note").text(""),
-                        stage.get("results").items().stream()
-                                .map(result -> new CheckResult(
-                                        result.get("check").text(""),
-                                        result.get("verdict").text(""),
-                                        result.get("message").text("")))
-                                .toList()))
-                : Optional.empty();
-    }
-
-    /** Whether it waits for a person: for approval, on request, or because a check has no data. */
-    public boolean isHeld() {
-        return state().equals(DEPLOYING)
-                && stage().filter(stage -> List.of("holding", "undecided").contains(stage.phase()))
-                        .isPresent();
-    }
+    /**
+     * One of its apps.
+     *
+     * @param urls at which edge serves it; only {@link Releases#get} of a live release has them
+     * @param settled only while it runs two versions: whether each serves with the instances that it should have
+     */
+    public record AppStatus(
+            String id,
+            String version,
+            Optional<String> versionBefore,
+            @OmitEmpty List<String> urls,
+            Optional<Boolean> settled) {}
 
     /**
      * The progress of a blue-green or canary release.
      *
      * @param step from 1; in the last one the new version has all requests
      * @param weight the percentage of requests for the new version
-     * @param since when the phase began, ISO-8601
+     * @param since when the phase began
      * @param note what it waits for; may be empty
      */
-    public record Stage(
-            String phase, int step, int steps, int weight, String since, String note, List<CheckResult> results) {}
+    public record Stage(String phase, int step, int weight, String since, String note, List<CheckResult> results) {}
 
     /**
      * What a check last said.
      *
-     * @param verdict {@code good}, {@code bad}, {@code no-data}, or {@code pending} before its first answer
+     * @param verdict {@code good}, {@code bad}, {@code no-data}, or {@code pending} before its first result
      */
     public record CheckResult(String check, String verdict, String message) {}
-
-    /** The jobs that have to succeed before requests move. */
-    public List<JobStatus> jobs() {
-        return json.get("jobs").items().stream()
-                .map(job -> new JobStatus(
-                        job.get("id").text(""),
-                        job.get("run").text(""),
-                        job.get("state").text(""),
-                        job.get("note").text("")))
-                .toList();
-    }
-
-    /** Whether it deploys, and not all its jobs have succeeded. */
-    public boolean awaitsJobs() {
-        return state().equals(DEPLOYING)
-                && jobs().stream().anyMatch(job -> !job.state().equals("succeeded"));
-    }
 
     /**
      * A job of a release, with the ids for {@link Jobs#run}.
@@ -154,25 +90,7 @@ public record Release(Json json) {
      * @param state waiting, starting, running, succeeded, failed or skipped
      * @param note what it waits for, or why it failed; may be empty
      */
-    public record JobStatus(String id, String run, String state, String note) {}
-
-    /** Why the release failed. */
-    public Optional<Problem> problem() {
-        return problem("problem");
-    }
-
-    /** Why the rollback failed. */
-    public Optional<Problem> rollbackProblem() {
-        return problem("rollbackProblem");
-    }
-
-    private Optional<Problem> problem(String field) {
-        Json problem = json.get(field);
-        return problem.isObject()
-                ? Optional.of(new Problem(
-                        problem.get("kind").text(""), problem.get("message").text("")))
-                : Optional.empty();
-    }
+    public record JobStatus(String id, String run, String state, String since, String note) {}
 
     /**
      * The reason for a failure.
@@ -181,9 +99,70 @@ public record Release(Json json) {
      * @param message for users
      */
     public record Problem(String kind, String message) {
-        /** Whether the release exceeded its time limit. */
+        /** Returns whether the release exceeded its time limit. */
         public boolean isLate() {
             return kind.equals("late");
         }
+    }
+
+    /** The running releases and the last ones that ended. */
+    public record Listing(List<Release> releases) {}
+
+    /** Returns the ids of the apps. */
+    public List<String> apps() {
+        return appStatus.stream().map(AppStatus::id).toList();
+    }
+
+    /** Returns the URLs of one of its apps. */
+    public List<String> urls(String app) {
+        return ofApp(app).map(AppStatus::urls).orElse(List.of());
+    }
+
+    /** Returns the version that it has given to an app; empty if it has not changed the app. */
+    public Optional<String> newVersion(String app) {
+        return ofApp(app)
+                .filter(one -> !one.versionBefore.equals(Optional.of(one.version)))
+                .map(AppStatus::version);
+    }
+
+    /** Returns whether both versions of an app have the instances that they should; empty unless it runs two. */
+    public Optional<Boolean> isSettled(String app) {
+        return ofApp(app).flatMap(AppStatus::settled);
+    }
+
+    private Optional<AppStatus> ofApp(String app) {
+        return appStatus.stream().filter(one -> one.id.equals(app)).findFirst();
+    }
+
+    /** Returns its strategy, such as {@code rolling}. */
+    public String strategy() {
+        return policy.getOrDefault("strategy", Json.MISSING).text("");
+    }
+
+    /** Returns whether it is rolled back if it fails. */
+    public boolean autoRollback() {
+        return policy.getOrDefault("autoRollback", Json.MISSING).flag(true);
+    }
+
+    /** Returns the number of steps of a blue-green or canary release, the last one included. */
+    public int steps() {
+        return policy.getOrDefault("steps", Json.MISSING).items().size() + 1;
+    }
+
+    /** Returns what it changes. Only the response to its start has that. */
+    public ReleasePlan plan() {
+        return new ReleasePlan(true, List.of(), changes, warnings, codedWarnings);
+    }
+
+    /** Returns whether it waits for a person: for approval, on request, or because a check has no data. */
+    public boolean isHeld() {
+        return state.equals(DEPLOYING)
+                && stage.filter(one -> List.of("holding", "undecided").contains(one.phase))
+                        .isPresent();
+    }
+
+    /** Returns whether it deploys, and not all its jobs have succeeded. */
+    public boolean awaitsJobs() {
+        return state.equals(DEPLOYING) && jobs.stream().anyMatch(job -> !job.state.equals("succeeded"));
     }
 }

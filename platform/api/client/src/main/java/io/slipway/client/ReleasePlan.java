@@ -1,15 +1,27 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
+import io.slipway.client.json.OmitEmpty;
 import io.slipway.runtime.codes.WarningCode;
 import java.util.List;
 
 /**
  * What a release changes, as the cluster has computed it at its start or in a dry run.
  *
- * @param json the complete answer
+ * @param runsJobs always true; commands of release 0.4.0 send the jobs of a release only then
+ * @param steps those of its deployment, in a dry run
+ * @param changes one for each app and pod; empty if the request was repeated
+ * @param warnings about tags that could not be resolved, and hosts that may not lead to their apps
+ * @param codedWarnings the warnings about the definitions, which the client's listener gets too, and then the others
  */
-public record ReleasePlan(Json json) {
+public record ReleasePlan(
+        boolean runsJobs,
+        List<Json> steps,
+        List<AppChange> changes,
+        List<String> warnings,
+        List<CodedWarning> codedWarnings)
+        implements JsonRecord {
     /**
      * What happens to one app or pod.
      *
@@ -17,24 +29,12 @@ public record ReleasePlan(Json json) {
      * @param reasons for a restart, as far as the definitions do not show them
      * @param before the complete definition; like {@code after}, it is missing with {@code create} and {@code none}
      */
-    public record AppChange(String id, String action, List<String> reasons, Json before, Json after) {}
-
-    /** One for each app and pod. Empty if the request was repeated. */
-    public List<AppChange> changes() {
-        return json.get("changes").items().stream()
-                .map(one -> new AppChange(
-                        one.get("id").text(""),
-                        one.get("action").text(""),
-                        one.get("reasons").texts(),
-                        one.get("before"),
-                        one.get("after")))
-                .toList();
-    }
-
-    /** Tags that could not be resolved, and hosts that may not lead to their apps. */
-    public List<String> warnings() {
-        return json.get("warnings").texts();
-    }
+    public record AppChange(
+            String id,
+            String action,
+            List<String> reasons,
+            @OmitEmpty Json before,
+            @OmitEmpty Json after) {}
 
     /**
      * A warning with its stable code.
@@ -43,20 +43,9 @@ public record ReleasePlan(Json json) {
      * @param subject the host, dependency or field, if its code has one
      */
     public record CodedWarning(String code, String message, String app, String subject) {
-        /** Whether it has this code. */
+        /** Returns whether it has this code. */
         public boolean is(WarningCode wanted) {
             return code.equals(wanted.text());
         }
-    }
-
-    /** The warnings about the definitions, which the client's listener gets too, and then the {@link #warnings}. */
-    public List<CodedWarning> codedWarnings() {
-        return json.get("codedWarnings").items().stream()
-                .map(one -> new CodedWarning(
-                        one.get("code").text(""),
-                        one.get("message").text(""),
-                        one.get("app").text(""),
-                        one.get("subject").text("")))
-                .toList();
     }
 }

@@ -23,29 +23,36 @@ public final class Releases {
      */
     public Release begin(List<Json> definitions, ReleasePolicy policy, boolean force, BooleanSupplier retry) {
         Json body = policy.json().with("apps", Json.array(definitions));
-        return new Release(api.change("POST", RELEASES + "?force=" + force + policy.parameters(), body, retry));
+        return ApiClient.decode(
+                api.change("POST", RELEASES + "?force=" + force + policy.parameters(), body, retry),
+                Release.class,
+                RELEASES);
     }
 
-    /** What {@link #begin} would change. Its JSON also has the steps of a {@link Deployment}. Nothing is changed. */
+    /** What {@link #begin} would change.  Nothing is changed. */
     public ReleasePlan preview(List<Json> definitions, ReleasePolicy policy, BooleanSupplier retry) {
         return preview(definitions, policy, true, retry);
     }
 
     /** @param force whether another release of the apps is no obstacle */
     public ReleasePlan preview(List<Json> definitions, ReleasePolicy policy, boolean force, BooleanSupplier retry) {
-        return new ReleasePlan(api.change(
-                "POST",
-                RELEASES + "?dryRun=true&force=" + force + policy.parameters(),
-                policy.json().with("apps", Json.array(definitions)),
-                retry));
+        return ApiClient.decode(
+                api.change(
+                        "POST",
+                        RELEASES + "?dryRun=true&force=" + force + policy.parameters(),
+                        policy.json().with("apps", Json.array(definitions)),
+                        retry),
+                ReleasePlan.class,
+                RELEASES);
     }
 
     /** As {@link #preview}, also for viewers. It does not find out whether a tag means another image now. */
     public ReleasePlan previewAsViewer(List<Json> definitions, ReleasePolicy policy) {
-        return new ReleasePlan(api.send(
+        return api.send(
                 "POST",
                 RELEASES + "/plan" + policy.parameters().replaceFirst("&", "?"),
-                policy.json().with("apps", Json.array(definitions))));
+                policy.json().with("apps", Json.array(definitions)),
+                ReleasePlan.class);
     }
 
     /** The steps that a deployment of these apps and pods would take. Nothing is changed. */
@@ -61,9 +68,7 @@ public final class Releases {
 
     /** The running releases and the last ones that ended, newest first. */
     public List<Release> list() {
-        return api.get(RELEASES).get("releases").items().stream()
-                .map(Release::new)
-                .toList();
+        return api.get(RELEASES, Release.Listing.class).releases();
     }
 
     /**
@@ -72,7 +77,7 @@ public final class Releases {
      * @throws ClientException with status 404 if it is unknown, or has been forgotten
      */
     public Release get(String id) {
-        return new Release(api.get(RELEASES + "/" + Paths.segment(id)));
+        return api.get(RELEASES + "/" + Paths.segment(id), Release.class);
     }
 
     /**
@@ -105,6 +110,6 @@ public final class Releases {
     }
 
     private Release act(String id, String action) {
-        return new Release(api.send("POST", RELEASES + "/" + Paths.segment(id) + "/" + action, Json.MISSING));
+        return api.send("POST", RELEASES + "/" + Paths.segment(id) + "/" + action, Json.MISSING, Release.class);
     }
 }

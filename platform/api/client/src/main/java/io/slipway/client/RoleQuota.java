@@ -1,6 +1,8 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
+import java.util.Map;
 import java.util.OptionalDouble;
 
 /**
@@ -9,6 +11,19 @@ import java.util.OptionalDouble;
  * @param json the complete object from {@code /mesos/roles}
  */
 public record RoleQuota(Json json) {
+    /**
+     * A quota and its use, by the names of the resources: {@code cpus}, {@code gpus}, and {@code mem} and {@code
+     * disk} in MiB.
+     */
+    public record Amounts(Map<String, Double> limit, Map<String, Double> guarantee, Map<String, Double> consumed) {}
+
+    private record Role(String name, Amounts quota) implements JsonRecord {}
+
+    /** The quota of a team's role. */
+    public RoleQuota(String role, Amounts amounts) {
+        this(new Role(role, amounts).json());
+    }
+
     public String role() {
         return json.get("name").text("");
     }

@@ -1,18 +1,30 @@
 package io.slipway.client;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
+import io.slipway.client.json.OmitEmpty;
 import java.util.List;
+import java.util.Optional;
 
-/** What is known of a secret apart from its values. */
-public record Secret(Json json) {
-
+/**
+ * What is known of a secret apart from its values.
+ *
+ * @param path without a slash in front
+ * @param version the tag for {@link SlipwayClient#expecting}
+ * @param versions those that are kept, the current one first
+ * @param users the apps, pods and jobs that use it
+ */
+public record Secret(String path, @OmitEmpty String version, List<Version> versions, List<User> users)
+        implements JsonRecord {
     /**
      * One of the values that it has had.
      *
      * @param created a timestamp; empty if it is from before secrets had versions
      * @param restores the version whose value a rollback has brought back; 0 for a new value
      */
-    public record Version(int number, String created, int restores) {}
+    public record Version(
+            int number,
+            @OmitEmpty String created,
+            @OmitEmpty int restores) {}
 
     /**
      * A workload that uses it.
@@ -25,29 +37,9 @@ public record Secret(Json json) {
      */
     public record User(String kind, String id, boolean required, int instances, int outdated) {}
 
-    /** Its path, without a slash in front. */
-    public String path() {
-        return json.get("path").text("");
-    }
+    /** The request that sets a value. */
+    public record Value(String value) implements JsonRecord {}
 
-    /** The versions that are kept, the current one first. */
-    public List<Version> versions() {
-        return json.get("versions").items().stream()
-                .map(one -> new Version(
-                        (int) one.get("number").number(0), one.get("created").text(""), (int)
-                                one.get("restores").number(0)))
-                .toList();
-    }
-
-    /** The apps, pods and jobs that use it. */
-    public List<User> users() {
-        return json.get("users").items().stream()
-                .map(one -> new User(
-                        one.get("kind").text(""),
-                        one.get("id").text(""),
-                        one.get("required").flag(true),
-                        (int) one.get("instances").number(0),
-                        (int) one.get("outdated").number(0)))
-                .toList();
-    }
+    /** The value of a secret, or the names below a path. */
+    public record Content(Optional<String> value, Optional<List<String>> array, Optional<List<Secret>> secrets) {}
 }

@@ -17,21 +17,15 @@ public final class Secrets {
 
     /** The paths of all secrets below a folder, relative to it. An empty folder stands for all secrets. */
     public List<String> list(String folder) {
-        return api.get(Paths.below(STORE, folder) + "?list=true").get("array").items().stream()
-                .map(path -> path.text(""))
-                .toList();
+        return api.get(Paths.below(STORE, folder) + "?list=true", Secret.Content.class)
+                .array()
+                .orElse(List.of());
     }
 
     /** The value of a secret; empty if it does not exist. */
     public Optional<String> find(String path) {
-        try {
-            return api.get(Paths.below(STORE, path)).get("value").text();
-        } catch (ClientException e) {
-            if (e.status() == 404) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ApiClient.unlessMissing(() -> api.get(Paths.below(STORE, path), Secret.Content.class))
+                .flatMap(Secret.Content::value);
     }
 
     /**
@@ -40,7 +34,7 @@ public final class Secrets {
      * @throws ClientException with status 409 if it exists
      */
     public void create(String path, String value) {
-        api.send("PUT", Paths.below(STORE, path), Json.object().with("value", value));
+        api.send("PUT", Paths.below(STORE, path), new Secret.Value(value).json());
     }
 
     /**
@@ -49,7 +43,7 @@ public final class Secrets {
      * @throws ClientException with status 404 if it does not exist
      */
     public void change(String path, String value) {
-        api.send("PATCH", Paths.below(STORE, path), Json.object().with("value", value));
+        api.send("PATCH", Paths.below(STORE, path), new Secret.Value(value).json());
     }
 
     /**
@@ -76,9 +70,9 @@ public final class Secrets {
 
     /** The versions and users of the secrets at and below a path. */
     public List<Secret> describeAll(String path) {
-        return api.get(Paths.below(STORE, path) + "?list=true&details=true").get("secrets").items().stream()
-                .map(Secret::new)
-                .toList();
+        return api.get(Paths.below(STORE, path) + "?list=true&details=true", Secret.Content.class)
+                .secrets()
+                .orElse(List.of());
     }
 
     /**
@@ -87,9 +81,9 @@ public final class Secrets {
      * @throws ClientException with status 404 if it is not kept
      */
     public String value(String path, int version) {
-        return api.get(Paths.below(STORE, path) + "?version=" + version)
-                .get("value")
-                .text("");
+        return api.get(Paths.below(STORE, path) + "?version=" + version, Secret.Content.class)
+                .value()
+                .orElseThrow();
     }
 
     /**

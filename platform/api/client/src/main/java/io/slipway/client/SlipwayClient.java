@@ -131,22 +131,24 @@ public final class SlipwayClient {
         return new Bundles(api);
     }
 
-    /** The {@code warnings} of a controller of the package jenkins. Fails with the status 503 if it is not healthy. */
+    /**
+     * The {@code warnings} of a controller of the package jenkins. Fails with the status 503 if it is not healthy.
+     */
     public Json jenkinsHealth(String name) {
         return api.get(Paths.below("/service", name) + "/slipway-health/");
     }
 
     /** The routes, certificates and problems of one instance of the load balancer at {@code /service/<name>}. */
-    public Json edgeStatus(String name) {
-        return api.get(Paths.below("/service", name) + "/status");
+    public EdgeStatus edgeStatus(String name) {
+        return api.get(Paths.below("/service", name) + "/status", EdgeStatus.class);
     }
 
     /**
      * The same of each instance of all load balancers that answer, with their {@code name}, and only what the caller
      * sees.
      */
-    public List<Json> edgeRoutes() {
-        return api.get("/net/v1/routes").get("edges").items();
+    public List<EdgeStatus> edgeRoutes() {
+        return api.get("/net/v1/routes", EdgeStatus.Listing.class).edges();
     }
 
     /** Whether the cluster serves its names over DNS. */
@@ -206,7 +208,7 @@ public final class SlipwayClient {
 
     /** Everything that needs a person. */
     public ProblemReport problems() {
-        return new ProblemReport(api.get("/slipway/v1/problems"));
+        return api.get("/slipway/v1/problems", ProblemReport.class);
     }
 
     /** The last 24 hours. */
@@ -302,9 +304,9 @@ public final class SlipwayClient {
         return new Files(api, "/agent/");
     }
 
-    /** Whether the cluster has a feature, such as {@code auth} or {@code tls}. */
-    public boolean hasFeature(String name) {
-        return api.get("/system/v1/about").at("features", name).flag(false);
+    /** The version of the cluster, and which features it has. */
+    public About about() {
+        return api.get("/system/v1/about", About.class);
     }
 
     /** The id that the masters gave their log when they began it. A restore keeps it. */

@@ -1,9 +1,14 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
+import io.slipway.client.json.WriteNulls;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** The Spark service: {@code /service/<name>/v1}. Thread-safe. */
@@ -21,6 +26,81 @@ public final class Spark {
         this.token = token;
     }
 
+    /**
+     * A driver that the service runs or has run.
+     *
+     * @param since when its state last changed
+     */
+    @WriteNulls
+    public record Driver(
+            String id,
+            String name,
+            String mainClass,
+            String state,
+            String message,
+            Instant submitted,
+            Instant since,
+            int attempt,
+            Optional<String> host,
+            Optional<Integer> exitCode)
+            implements JsonRecord {}
+
+    /**
+     * An application with its executors.
+     *
+     * @param submission the id of its driver, if the service runs that
+     * @param reason why it waits for executors, or has ended; may be empty
+     * @param ui the path of its pages below the service
+     * @param wanted how many executors it asks for
+     */
+    @WriteNulls
+    public record Application(
+            String id,
+            String name,
+            String user,
+            Optional<String> submission,
+            long version,
+            Instant started,
+            Optional<Instant> ended,
+            String reason,
+            Optional<String> ui,
+            Optional<Integer> priority,
+            boolean revocable,
+            int allowedCores,
+            int wanted,
+            List<Executor> executors)
+            implements JsonRecord {}
+
+    /** An executor of an application. */
+    @WriteNulls
+    public record Executor(
+            int id,
+            int profile,
+            int cores,
+            long memoryMb,
+            String state,
+            boolean released,
+            boolean preempted,
+            String host,
+            String agent,
+            Instant since,
+            Optional<Integer> exitCode,
+            String message) {}
+
+    /**
+     * What the service has of a file.
+     *
+     * @param received in bytes
+     * @param address for tasks; the file's name must be added
+     */
+    public record Upload(boolean complete, long received, String address) implements JsonRecord {}
+
+    private <T extends Record> List<T> list(String path, Class<T> type) {
+        return call("GET", path, Json.MISSING).items().stream()
+                .map(one -> ApiClient.decode(one, type, base + path))
+                .toList();
+    }
+
     private Json call(String method, String path, Json body) {
         byte[] bytes = body.isMissing() ? new byte[0] : body.toString().getBytes(StandardCharsets.UTF_8);
         return call(method, path, "application/json", bytes);
@@ -36,13 +116,13 @@ public final class Spark {
     }
 
     /** The drivers that the service runs or has run, oldest first. */
-    public Json drivers() {
-        return call("GET", "/submissions", Json.MISSING);
+    public List<Driver> drivers() {
+        return list("/submissions", Driver.class);
     }
 
     /** The applications with their executors, oldest first. */
-    public Json applications() {
-        return call("GET", "/applications", Json.MISSING);
+    public List<Application> applications() {
+        return list("/applications", Application.class);
     }
 
     /**
@@ -65,21 +145,17 @@ public final class Spark {
 
     /** Ends an application: its driver stops, and its executors leave. */
     public void endApplication(String id) {
-        Json unused = call("DELETE", "/applications/" + Paths.segment(id), Json.MISSING);
+        call("DELETE", "/applications/" + Paths.segment(id), Json.MISSING);
     }
 
-    /**
-     * What the service has of a file: {@code complete}, the number of bytes {@code received}, and the {@code address}
-     * for tasks, to which the file's name must be added.
-     */
-    public Json file(String sha256) {
-        return call("GET", "/files/" + sha256, Json.MISSING);
+    /** What the service has of a file. */
+    public Upload file(String sha256) {
+        return ApiClient.decode(call("GET", "/files/" + sha256, Json.MISSING), Upload.class, base);
     }
 
     /** Uploads the next piece of a file with {@code size} bytes. */
     public void upload(String sha256, long offset, long size, byte[] piece) {
-        Json unused = call(
-                "PUT", "/files/" + sha256 + "?offset=" + offset + "&size=" + size, "application/octet-stream", piece);
+        call("PUT", "/files/" + sha256 + "?offset=" + offset + "&size=" + size, "application/octet-stream", piece);
     }
 
     /**

@@ -153,6 +153,16 @@ public final class StatefulService {
         return api.get(base + "/show/" + Paths.segment(name) + (query.isEmpty() ? "" : "?" + query));
     }
 
+    /** The same as a record, such as one of {@link Kafka}. */
+    public <T extends Record> T report(String name, Map<String, String> parameters, Class<T> type) {
+        return ApiClient.decode(report(name, parameters), type, base + "/show/" + name);
+    }
+
+    /** The users of Kafka or PostgreSQL. */
+    public List<ServiceUser> users() {
+        return report("users", Map.of(), ServiceUser.Listing.class).users();
+    }
+
     /** What the plan {@code configure} would delete with these parameters, in words. */
     public List<String> deletions(Map<String, String> parameters) {
         byte[] bytes = json(parameters).toString().getBytes(StandardCharsets.UTF_8);

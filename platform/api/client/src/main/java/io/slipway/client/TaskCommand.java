@@ -1,6 +1,7 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
@@ -22,6 +23,28 @@ public final class TaskCommand {
     /** The size of a pseudo-terminal. */
     public record Terminal(int rows, int columns) {}
 
+    /** The request that starts a command. */
+    public record Start(List<String> command, Optional<String> user, Optional<Terminal> terminal)
+            implements JsonRecord {}
+
+    /** The id of a session that has started. */
+    public record Started(String id) {}
+
+    /**
+     * The output since the last read. At its end a session has an exit code or a problem.
+     *
+     * @param next where the next read continues
+     */
+    public record Read(long next, List<Piece> output, Optional<Integer> exitCode, Optional<String> problem) {}
+
+    /**
+     * Some output.
+     *
+     * @param stream {@code stdout} or {@code stderr}
+     * @param data in Base64
+     */
+    public record Piece(String stream, String data) {}
+
     /** Gets the output. */
     public interface Output {
         /** @param error whether it is of stderr */
@@ -42,26 +65,25 @@ public final class TaskCommand {
             Optional<String> user) {
         String sessions = "/agent/" + Paths.segment(agentId) + "/exec";
         String query = "?task=" + Paths.value(taskId);
-        Json plain = Json.object().with("command", Json.texts(command));
-        Json body = user.map(name -> plain.with("user", name)).orElse(plain);
-        Json sized = terminal.map(size -> body.with(
-                        "terminal", Json.object().with("rows", size.rows()).with("columns", size.columns())))
-                .orElse(body);
+        Json sized = new Start(command, user, terminal).json();
         return new TaskCommand(
                 api,
                 sessions + "/"
-                        + Paths.segment(api.send("POST", sessions + (user.isEmpty() ? "" : "-as") + query, sized)
-                                .get("id")
-                                .text(""))
+                        + Paths.segment(
+                                api.send("POST", sessions + (user.isEmpty() ? "" : "-as") + query, sized, Started.class)
+                                        .id())
                         + query);
     }
 
     static TaskCommand connect(ApiClient api, String agentId, String taskId, String port, boolean check) {
         String sessions = "/agent/" + Paths.segment(agentId) + "/exec/";
         String query = "?task=" + Paths.value(taskId);
-        Json started = api.send(
-                "POST", sessions + "port/" + Paths.segment(port) + query + (check ? "&check=true" : ""), Json.MISSING);
-        return new TaskCommand(api, sessions + Paths.segment(started.get("id").text("")) + query);
+        Started started = api.send(
+                "POST",
+                sessions + "port/" + Paths.segment(port) + query + (check ? "&check=true" : ""),
+                Json.MISSING,
+                Started.class);
+        return new TaskCommand(api, sessions + Paths.segment(started.id()) + query);
     }
 
     /**
@@ -71,18 +93,17 @@ public final class TaskCommand {
      */
     public int await(Output output) throws IOException {
         while (true) {
-            Json read = api.get(url + "&from=" + next);
-            for (Json piece : read.get("output").items()) {
+            Read read = api.get(url + "&from=" + next, Read.class);
+            for (Piece piece : read.output()) {
                 output.write(
-                        piece.get("stream").text("").equals("stderr"),
-                        Base64.getDecoder().decode(piece.get("data").text("")));
+                        piece.stream().equals("stderr"), Base64.getDecoder().decode(piece.data()));
             }
-            next = read.get("next").number(next);
-            if (!read.get("problem").isMissing()) {
-                throw new IOException(read.get("problem").text(""));
+            next = read.next();
+            if (read.problem().isPresent()) {
+                throw new IOException(read.problem().get());
             }
-            if (!read.get("exitCode").isMissing()) {
-                return (int) read.get("exitCode").number(0);
+            if (read.exitCode().isPresent()) {
+                return read.exitCode().get();
             }
         }
     }
@@ -90,7 +111,7 @@ public final class TaskCommand {
     /** Sends input; no bytes end it. Returns false if the command is behind: then send the same again later. */
     public boolean offer(byte[] bytes) {
         try {
-            Json unused = api.sendBytes("POST", url + "&at=" + sent, "application/octet-stream", bytes);
+            api.sendBytes("POST", url + "&at=" + sent, "application/octet-stream", bytes);
             sent += bytes.length;
             return true;
         } catch (ClientException e) {
@@ -103,12 +124,12 @@ public final class TaskCommand {
 
     /** Whether it still runs. Takes none of its output, but waits some seconds for it. */
     public boolean isOpen() {
-        Json read = api.get(url + "&from=" + next);
-        return read.get("exitCode").isMissing() && read.get("problem").isMissing();
+        Read read = api.get(url + "&from=" + next, Read.class);
+        return read.exitCode().isEmpty() && read.problem().isEmpty();
     }
 
     /** Kills the command if it still runs. An agent that does not get this does so after a minute. */
     public void stop() {
-        Json unused = api.send("DELETE", url, Json.MISSING);
+        api.send("DELETE", url, Json.MISSING);
     }
 }

@@ -1,10 +1,7 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Teams: {@code /slipway/v1/teams}. Changes are for admins, and those of members and CI accounts also for owners.
@@ -22,13 +19,13 @@ public final class Teams {
     }
 
     /** Sorted by name. */
-    public List<Team> list() {
-        return api.get(PATH).get("teams").items().stream().map(Team::new).toList();
+    public List<Team.Summary> list() {
+        return api.get(PATH, Team.Listing.class).teams();
     }
 
     /** @throws ClientException with status 404 if there is no such team */
     public Team get(String name) {
-        return new Team(api.get(path(name)));
+        return api.get(path(name), Team.class);
     }
 
     /**
@@ -41,18 +38,18 @@ public final class Teams {
         String path = path(name) + "?force=" + force;
         boolean known = list().stream().anyMatch(team -> path(team.name()).equals(path(name)));
         try {
-            return new Team(api.creating().send("PUT", path, change.json()));
+            return api.creating().send("PUT", path, change.json(), Team.class);
         } catch (ClientException e) {
             if (known || !(ApiClient.isUnanswered(e) || ApiClient.isOutage(e))) {
                 throw e;
             }
-            return new Team(repeated("PUT", path, change.json())); // the first attempt may have set up a part
+            return repeated("PUT", path, change.json(), Team.class); // the first attempt may have set up a part
         }
     }
 
     /** Changes only what {@code change} names. Fails with status 404 if there is no such team. */
     public Team update(String name, TeamChange change, boolean force) {
-        return new Team(repeated("PATCH", path(name) + "?force=" + force, change.json()));
+        return repeated("PATCH", path(name) + "?force=" + force, change.json(), Team.class);
     }
 
     /**
@@ -62,24 +59,20 @@ public final class Teams {
      * @throws ClientException with status 409 while it has workloads, or without {@code wipe} secrets or volumes
      */
     public void remove(String name, boolean wipe) {
-        Json unused = repeated("DELETE", path(name) + "?wipe=" + wipe, Json.MISSING);
+        api.changeThroughFailover("DELETE", path(name) + "?wipe=" + wipe, Json.MISSING, OUTAGE_RETRIES);
     }
 
     /** As {@link #remove}, and returns what stays of the team, in sentences. */
     public List<String> removeAndReport(String name, boolean wipe) {
-        return repeated("DELETE", path(name) + "?report=true&wipe=" + wipe, Json.MISSING)
-                .get("stays")
-                .texts();
+        return repeated("DELETE", path(name) + "?report=true&wipe=" + wipe, Json.MISSING, Team.Removed.class)
+                .stays();
     }
 
-    private Json repeated(String method, String path, Json body) {
-        AtomicInteger left = new AtomicInteger(OUTAGE_RETRIES);
-        return api.change(method, path, body, () -> left.getAndDecrement() > 0);
+    private <T extends Record> T repeated(String method, String path, Json body, Class<T> type) {
+        return ApiClient.decode(api.changeThroughFailover(method, path, body, OUTAGE_RETRIES), type, path);
     }
 
     private static String path(String name) {
-        return PATH + "/"
-                + URLEncoder.encode(name.replaceAll("^/|/$", ""), StandardCharsets.UTF_8)
-                        .replace("+", "%20");
+        return PATH + "/" + Paths.segment(name.replaceAll("^/|/$", ""));
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.client;
 
-import io.slipway.client.json.Json;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.client.json.OmitEmpty;
 import java.util.List;
 
 /** Virtual IPs: {@code /net/v1/vips}. Thread-safe. */
@@ -14,18 +15,42 @@ public final class Vips {
     }
 
     /**
+     * A virtual IP.
+     *
      * @param place the name or address and the port that clients use
      * @param owner the service that has it
      */
-    public record Vip(String place, String protocol, String address, String owner, List<Backend> backends) {
+    public record Vip(
+            @JsonProperty("vip") String place,
+            String name,
+            String address,
+            String protocol,
+            int port,
+            String owner,
+            List<Backend> backends) {
         /** How {@link Usage} refers to it. */
         public String key() {
             return place + "/" + protocol;
         }
     }
 
-    /** @param state READY, UNCHECKED, UNHEALTHY or STOPPING */
-    public record Backend(String task, String place, String state) {}
+    /**
+     * A task behind a virtual IP.
+     *
+     * @param state READY, UNCHECKED, UNHEALTHY or STOPPING
+     */
+    public record Backend(
+            String task,
+            String ip,
+            int port,
+            String state,
+            int weight,
+            @OmitEmpty int gate) {
+        /** Returns its address with its port. */
+        public String place() {
+            return ip + ":" + port;
+        }
+    }
 
     /** Why a label has no effect. */
     public record Problem(String owner, String label, String reason) {}
@@ -41,51 +66,16 @@ public final class Vips {
 
     /** As the leader has them. */
     public Table table() {
-        Json table = api.get("/net/v1/vips/table");
-        return new Table(
-                table.get("vips").items().stream().map(Vips::vip).toList(),
-                table.get("problems").items().stream()
-                        .map(one -> new Problem(
-                                one.get("owner").text(""),
-                                one.get("label").text(""),
-                                one.get("reason").text("")))
-                        .toList());
-    }
-
-    private static Vip vip(Json json) {
-        return new Vip(
-                json.get("vip").text(""),
-                json.get("protocol").text(""),
-                json.get("address").text(""),
-                json.get("owner").text(""),
-                json.get("backends").items().stream()
-                        .map(one -> new Backend(
-                                one.get("task").text(""),
-                                one.get("ip").text("") + ":" + one.get("port").number(0),
-                                one.get("state").text("")))
-                        .toList());
+        return api.get("/net/v1/vips/table", Table.class);
     }
 
     /** The data path of the master that this client talks to. */
     public Report ofMaster() {
-        return report(api.get(NODE));
+        return api.get(NODE, Report.class);
     }
 
     /** The data path of an agent. Fails with the status 404 if the agent runs in its master's process. */
     public Report ofAgent(String agentId) {
-        return report(api.get("/agent/" + Paths.segment(agentId) + NODE));
-    }
-
-    private static Report report(Json json) {
-        return new Report(
-                json.get("path").text(""),
-                json.get("problems").texts(),
-                json.get("connections").items().stream()
-                        .map(one -> new Usage(
-                                one.get("vip").text(""),
-                                one.get("backend").text(""),
-                                one.get("open").number(-1),
-                                one.get("total").number(0)))
-                        .toList());
+        return api.get("/agent/" + Paths.segment(agentId) + NODE, Report.class);
     }
 }

@@ -1,8 +1,10 @@
 package io.slipway.client;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
+import io.slipway.client.json.OmitEmpty;
 import io.slipway.runtime.id.Ids;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,190 +19,94 @@ public final class Volumes {
         this.api = api;
     }
 
-    /** The volumes that the caller sees. */
-    public record Listing(Json json) {
-        public List<Volume> volumes() {
-            return json.get("volumes").items().stream().map(Volume::new).toList();
-        }
+    /**
+     * The volumes that the caller sees.
+     *
+     * @param transfers those that have not ended
+     * @param warnings about the nodes that could not be asked
+     * @param named always true; commands of release 0.4.0 use named volumes only then
+     */
+    public record Listing(List<Volume> volumes, List<Progress> transfers, List<String> warnings, boolean named)
+            implements JsonRecord {}
 
-        /** Those that have not ended. */
-        public List<Progress> transfers() {
-            return json.get("transfers").items().stream().map(Progress::new).toList();
-        }
-
-        /** About the nodes that could not be asked. */
-        public List<String> warnings() {
-            return json.get("warnings").texts();
-        }
-    }
-
-    /** A folder with data on a node. */
-    public record Volume(Json json) {
-        public String id() {
-            return json.get("id").text("");
-        }
-
-        /** The id of its app or pod; for a volume that no instance owns, of its group. */
-        public String app() {
-            return json.get("app").text("");
-        }
-
-        /** The index of its instance; empty if no instance owns it. */
-        public Optional<Long> instance() {
-            return json.get("instance").number().map(BigDecimal::longValue);
-        }
-
-        /** Its path in an app, or its name in a pod. */
-        public String path() {
-            return json.get("path").text("");
-        }
-
-        /** {@code in-use}, {@code kept}, {@code orphan} or {@code lost}. */
-        public String state() {
-            return json.get("state").text("");
-        }
-
-        /** Why it is in that state, or what is wrong with it; may be empty. */
-        public String note() {
-            return json.get("note").text("");
-        }
-
-        public String agentId() {
-            return json.get("agentId").text("");
-        }
-
-        public String host() {
-            return json.get("host").text("");
-        }
-
-        /** On its node; empty if that has not answered. */
-        public String folder() {
-            return json.get("folder").text("");
-        }
-
-        /** Empty if no task uses it now. */
-        public String task() {
-            return json.get("task").text("");
-        }
-
-        /** Empty if no definition has it. */
-        public Optional<Long> sizeMb() {
-            return json.get("sizeMb").number().map(BigDecimal::longValue);
-        }
-
-        /** Empty if it has not been measured. */
-        public Optional<Long> usedBytes() {
-            return json.get("usedBytes").number().map(BigDecimal::longValue);
-        }
-
-        /** {@code persistent} for that of an instance, {@code named}, {@code engine} or {@code host}. */
-        public String kind() {
-            return json.get("kind").text("persistent");
-        }
-
-        /** Its full name, such as {@code /shop/uploads}, and then earlier ones that still work; may be empty. */
-        public List<String> names() {
-            return json.get("names").texts();
-        }
-
-        /** Its name, or else its id. */
+    /**
+     * A folder with data on a node.
+     *
+     * @param app the id of its app or pod; for a volume that no instance owns, of its group
+     * @param instance empty if no instance owns it
+     * @param path its path in an app, or its name in a pod
+     * @param state {@code in-use}; {@code kept} for an app that may use it again; {@code orphan}; or {@code lost}
+     *     with its node
+     * @param note why it is in that state, or what is wrong with it; may be empty
+     * @param task empty if no task uses it now
+     * @param sizeMb empty if no definition has it
+     * @param usedBytes empty if it has not been measured
+     * @param freeBytes of its disk
+     * @param folder on its node; empty if that has not responded
+     * @param kind {@code persistent} for that of an instance, {@code named}, {@code engine} or {@code host}
+     * @param names its full name, such as {@code /shop/uploads}, and then earlier ones that still work; may be
+     *     empty
+     * @param users the paths of the apps, pods and jobs that mount it
+     * @param engine the volume of the container engine that has its data; empty for a folder of the agent
+     * @param isRecorded whether the masters know it
+     * @param lastBackup when its last good backup was taken
+     */
+    public record Volume(
+            String id,
+            String app,
+            Optional<Long> instance,
+            @OmitEmpty String path,
+            String state,
+            String note,
+            String agentId,
+            String host,
+            @OmitEmpty String task,
+            Optional<Long> sizeMb,
+            Optional<Long> usedBytes,
+            Optional<Long> freeBytes,
+            @OmitEmpty String folder,
+            String kind,
+            List<String> names,
+            List<String> users,
+            Optional<String> engine,
+            @JsonProperty("recorded") boolean isRecorded,
+            Optional<Instant> lastBackup)
+            implements JsonRecord {
+        /** Returns its name, or else its id. */
         public String title() {
-            return names().stream().findFirst().orElse(id());
-        }
-
-        /** The paths of the apps, pods and jobs that mount it. */
-        public List<String> users() {
-            return json.get("users").texts();
-        }
-
-        /** The volume of the container engine that has its data; empty for a folder of the agent. */
-        public Optional<String> engine() {
-            return json.get("engine").text();
-        }
-
-        /** Whether the masters know it. */
-        public boolean isRecorded() {
-            return json.get("recorded").flag(instance().isPresent());
-        }
-
-        /** When its last good backup was taken. */
-        public Optional<Instant> lastBackup() {
-            return json.get("lastBackup").text().map(Instant::parse);
-        }
-
-        /** Of its disk. */
-        public Optional<Long> freeBytes() {
-            return json.get("freeBytes").number().map(BigDecimal::longValue);
+            return names.isEmpty() ? id : names.get(0);
         }
     }
 
-    /** A local volume of a node's container engine. */
-    public record EngineVolume(Json json) {
-        /** Its name in the engine. */
-        public String name() {
-            return json.get("name").text("");
-        }
+    /** The id of a volume, and its new full name. */
+    public record Renaming(String id, String name) implements JsonRecord {}
 
-        /** The id of its node. */
-        public String agentId() {
-            return json.get("agentId").text("");
-        }
+    /**
+     * A local volume of a node's container engine.
+     *
+     * @param containers the names of the running containers that mount it
+     * @param volume the id under which the masters know it, if they do
+     */
+    public record EngineVolume(
+            String name, String agentId, String host, List<String> containers, Optional<String> volume)
+            implements JsonRecord {}
 
-        /** The host of its node. */
-        public String host() {
-            return json.get("host").text("");
-        }
+    /**
+     * The result of {@link #findInEngines}.
+     *
+     * @param warnings about the nodes that could not be asked
+     */
+    public record EngineVolumes(List<EngineVolume> volumes, List<String> warnings) implements JsonRecord {}
 
-        /** The names of the running containers that mount it. */
-        public List<String> containers() {
-            return json.get("containers").texts();
-        }
-
-        /** The id under which the masters know it, if they do. */
-        public Optional<String> volume() {
-            return json.get("volume").text();
-        }
-    }
-
-    /** The result of {@link #findInEngines}. */
-    public record EngineVolumes(Json json) {
-        /** One for each engine that has it. */
-        public List<EngineVolume> volumes() {
-            return json.get("volumes").items().stream().map(EngineVolume::new).toList();
-        }
-
-        /** About the nodes that could not be asked. */
-        public List<String> warnings() {
-            return json.get("warnings").texts();
-        }
-    }
-
-    /** How far a transfer is. */
-    public record Progress(Json json) {
-        /** {@code backup}, {@code restore} or {@code move}. */
-        public String kind() {
-            return json.get("kind").text("");
-        }
-
-        public String volume() {
-            return json.get("volume").text("");
-        }
-
-        /** {@code running}, {@code open} while it waits for the client, {@code done} or {@code failed}. */
-        public String state() {
-            return json.get("state").text("");
-        }
-
-        /** The present step; at the end a warning or the cause of the failure. */
-        public String message() {
-            return json.get("message").text("");
-        }
-
-        /** Of the compressed archive. */
-        public long bytes() {
-            return json.get("bytes").number(0);
-        }
-    }
+    /**
+     * How far a transfer is.
+     *
+     * @param state {@code running}, {@code open} while it waits for the client, {@code done} or {@code failed}
+     * @param message the present step; at the end a warning or the cause of the failure
+     * @param bytes of the compressed archive
+     */
+    public record Progress(String id, String kind, String volume, String state, String message, long bytes)
+            implements JsonRecord {}
 
     /** A backup, restore or move that the leader carries out. It ends with that leader. */
     public final class Transfer {
@@ -212,7 +118,7 @@ public final class Volumes {
         }
 
         public Progress progress() {
-            return new Progress(api.get(path + query));
+            return api.get(path + query, Progress.class);
         }
 
         /** The tar.gz, once the state is {@code open}: the output of a backup, or the input of a restore. */
@@ -222,7 +128,7 @@ public final class Volumes {
 
         /** Ends it, unless it has taken effect. A stopped instance starts again. */
         public void cancel() {
-            Json unused = api.send("DELETE", path + query, Json.MISSING);
+            api.send("DELETE", path + query, Json.MISSING);
         }
     }
 
@@ -231,7 +137,7 @@ public final class Volumes {
      * @param usage whether to measure them, which can take some seconds
      */
     public Listing list(String path, boolean usage) {
-        return new Listing(api.get(PATH + "?app=" + Paths.value(path) + "&usage=" + usage));
+        return api.get(PATH + "?app=" + Paths.value(path) + "&usage=" + usage, Listing.class);
     }
 
     /** @param live whether its instance keeps running, so that the archive may be inconsistent */
@@ -266,7 +172,7 @@ public final class Volumes {
     public Transfer restoreBackup(
             Backups.DataVolume volume, Backups.DataVolume source, Backups.Snapshot snapshot, Optional<String> node) {
         Transfer transfer = new Transfer(volume.app());
-        Json unused = api.send(
+        api.send(
                 "PUT",
                 transfer.path + transfer.query + "&backupOf=" + Paths.value(source.app()),
                 Json.object()
@@ -314,26 +220,22 @@ public final class Volumes {
 
     /** Gives a volume this full name. Names that definitions still have for it keep working. */
     public void rename(Volume volume, String name) {
-        Json unused = api.send(
-                "PATCH",
-                PATH + "?app=" + Paths.value(volume.app()),
-                Json.object().with("id", volume.id()).with("name", name));
+        api.send("PATCH", PATH + "?app=" + Paths.value(volume.app()), new Renaming(volume.id(), name).json());
     }
 
     /** The paths that an image declares as {@code VOLUME}s; empty while the agent is still pulling it. */
     public Optional<List<String>> ofImage(String agentId, String image) {
-        Json answer = api.send(
-                "POST",
-                "/agent/" + Paths.segment(agentId) + "/images/volumes",
-                Json.object().with("image", image));
-        return Optional.of(answer.get("volumes"))
-                .filter(found -> !found.isMissing())
-                .map(Json::texts);
+        return api.send(
+                        "POST",
+                        Images.path(agentId) + "/volumes",
+                        new Images.Query(image, Optional.empty()).json(),
+                        Images.DeclaredVolumes.class)
+                .volumes();
     }
 
     /** Asks all nodes for a local volume of their engines, on behalf of a group that the caller may change. */
     public EngineVolumes findInEngines(String group, String name) {
-        return new EngineVolumes(api.get(PATH + "/engine?app=" + Paths.value(group) + "&name=" + Paths.value(name)));
+        return api.get(PATH + "/engine?app=" + Paths.value(group) + "&name=" + Paths.value(name), EngineVolumes.class);
     }
 
     private Transfer start(String kind, Volume volume, Json order) {
@@ -344,13 +246,13 @@ public final class Volumes {
 
     private Transfer start(String owner, Json order) {
         Transfer transfer = new Transfer(owner);
-        Json unused = api.send("PUT", transfer.path + transfer.query, order);
+        api.send("PUT", transfer.path + transfer.query, order);
         return transfer;
     }
 
     /** @throws ClientException with status 409 if it is in use */
     public void remove(Volume volume) {
-        Json unused = api.send(
+        api.send(
                 "DELETE",
                 PATH + "?app=" + Paths.value(volume.app()) + "&id=" + Paths.value(volume.id()) + "&agentId="
                         + Paths.value(volume.agentId()),

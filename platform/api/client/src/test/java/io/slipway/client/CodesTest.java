@@ -51,8 +51,10 @@ class CodesTest {
                         .waitReasons())
                 .containsExactly(new Wait("cpus", "a"));
 
-        assertThat(new ReleasePlan(json("{'codedWarnings':[{'code':'edge-missing','message':'in any words'}]}"))
-                        .codedWarnings())
+        assertThat(
+                        json("{'runsJobs':true,'codedWarnings':[{'code':'edge-missing','message':'any','app':'','subject':''}]}")
+                                .as(ReleasePlan.class)
+                                .codedWarnings())
                 .extracting(ReleasePlan.CodedWarning::code)
                 .containsExactly("edge-missing");
     }

@@ -11,6 +11,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.LoopbackTransport;
+import io.slipway.testing.Responses;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -95,7 +96,10 @@ class SlipwayClientTest {
     @Test
     void beginsAReleaseWithItsPolicy() {
         ScriptedDoor door = ScriptedDoor.answering(
-                201, "{\"id\":\"r1\",\"state\":\"deploying\",\"problem\":{\"kind\":\"late\",\"message\":\"x\"}}");
+                201,
+                Responses.complete(
+                        "{\"id\":\"r1\",\"state\":\"deploying\",\"problem\":{\"kind\":\"late\",\"message\":\"x\"}}",
+                        Release.class));
         ReleasePolicy policy = new ReleasePolicy("rolling", true, Duration.ofMillis(90_500), 3, Duration.ofSeconds(5));
 
         Release release = new SlipwayClient(door)

@@ -198,7 +198,10 @@ class AuthTest {
 
     @Test
     void tokenCreatePrintsOnlyTheTokenToStdout() {
-        door.on("POST /acs/api/v1/tokens", 201, "{\"id\":\"1\",\"token\":\"t.o.k\",\"expires\":\"2027\"}");
+        door.on(
+                "POST /acs/api/v1/tokens",
+                201,
+                "{\"id\":\"1\",\"token\":\"t.o.k\",\"expires\":\"2027-01-01T00:00:00Z\"}");
         environment.put("SLIPWAY_URL", door.url());
         CommandRun run = run("", "auth", "token", "create", "ci", "--expires", "30d");
 

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 class CiTest {
     private static final String STATUS = """
         {"controllers":[
-          {"name":"jenkins","url":"http://j/service/jenkins","reachable":true,"problem":null,"queue":[
+          {"name":"jenkins","url":"http://j/service/jenkins","reachable":true,"contacted":true,"problem":null,"queue":[
             {"id":7,"job":"build","label":"linux && jdk17","since":"2025-12-31T23:59:50.000Z","why":"Waiting for next
          available executor","buildable":true,"served_by":"linux","reason":null},
             {"id":8,"job":"train","label":"gpu","since":"2025-12-31T23:58:00.000Z","why":"There are no nodes",
              "buildable":true,"served_by":null,"reason":"no template has the label 'gpu'"}]},
-          {"name":"old","url":"http://old","reachable":false,"problem":"connection refused","queue":[]}],
+          {"name":"old","url":"http://old","reachable":false,"contacted":true,"problem":"connection refused","queue":[]}],
          "templates":[{"name":"linux","labels":["linux","jdk17"],"cpus":1.0,"mem":1024,"disk":0,"minimum":0,
            "maximum":20,"idle_minutes":5,"one_shot":false,"running":2,"problem":null}],
          "agents":[

@@ -27,7 +27,8 @@ class DeletionTest {
             .on("GET /slipway/v1/folders", 200, """
                     {"folders":[{"name":"a","path":"/pr","preview":{"expires":"2030-01-01T00:00:00Z"}}]}""")
             .on(VOLUMES, 200, """
-                    {"volumes":[{"id":"v","app":"/db","instance":0,"agentId":"S0","host":"one","state":"kept"}]}""")
+                    {"volumes":[{"id":"v","app":"/db","instance":0,"agentId":"S0","host":"one","state":"kept",
+                    "kind":"persistent","recorded":true}]}""")
             .on("POST /package/list", 200, """
                     {"packages":[{"appId":"/db","packageInformation":{"packageDefinition":{"name":"kafka"}}}]}""");
 

@@ -32,10 +32,7 @@ class FinalizeTest {
     @Test
     void enforcesPoliciesAndClosesPortsWithoutForce() {
         assertThat(finalizeUpgrade()).contains("Policies are now enforced", "now closed to machines outside");
-        assertThat(door.bodies(ENFORCE))
-                .singleElement()
-                .asString()
-                .contains("\"enforce\":true", "\"force\":false", "\"allowExisting\":false");
+        assertThat(door.bodies(ENFORCE)).containsExactly("{\"enforce\":true}");
         assertThat(door.bodies(CLOSE)).containsExactly("{\"ports\":\"closed\"}");
     }
 

@@ -132,7 +132,7 @@ public record FolderPlan(
     public String text() {
         Stream<String> crowded = forecast.stream()
                 .flatMap(all -> all.workloads().stream())
-                .filter(fit -> !fit.fits() || fit.preempts())
+                .filter(fit -> !fit.fits() || !fit.preempts().isEmpty())
                 .flatMap(fit -> fit.lines().stream());
         return Stream.concat(entries.stream().flatMap(Entry::lines), crowded)
                 .map(EscapedText::line)

@@ -1,11 +1,15 @@
 package io.slipway.admission;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.certificates.AgentsCa;
 import io.slipway.certificates.CertificateException;
 import io.slipway.certificates.CertificateRequest;
+import io.slipway.client.JoinToken;
+import io.slipway.client.Machine;
+import io.slipway.client.Nodes;
+import io.slipway.client.Nodes.AgentName;
+import io.slipway.client.Nodes.Revocation;
+import io.slipway.client.ReusableToken;
 import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -27,7 +31,6 @@ import io.slipway.runtime.time.Clock;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,30 +70,34 @@ public final class JoinApi implements HttpHandler {
                     .follower(Follower.HERE)
                     .by((api, request, path) -> answer(api.renew(request.peer(), body(request, Application.class)))),
             Route.of("listJoinTokens", "GET", TOKENS, Need.ADMINISTER, "Lists the tokens with which agents join.")
-                    .returns(200, Tokens.class)
+                    .returns(200, JoinToken.Listing.class)
                     .by((api, request, path) -> api.admission
                             .list()
                             .thenApply(all -> json(
-                                    200, new Tokens(all.stream().map(api::row).toList())))),
+                                    200,
+                                    new JoinToken.Listing(all.stream()
+                                            .map(token -> MachineApi.token(token, api.clock.now(), "", ""))
+                                            .toList())))),
             Route.of("createJoinToken", "POST", TOKENS, Need.ADMINISTER, "Creates a join token.")
-                    .reads(TokenRequest.class)
-                    .returns(201, CreatedToken.class)
-                    .by((api, request, path) -> api.createToken(body(request, TokenRequest.class))),
+                    .reads(JoinToken.Request.class)
+                    .returns(201, JoinToken.class)
+                    .by((api, request, path) -> api.createToken(body(request, JoinToken.Request.class))),
             Route.of("revokeJoinToken", "DELETE", TOKENS + "/{id}", Need.ADMINISTER, "Revokes a join token.")
                     .returns(200, "Message")
                     .by((api, request, path) -> api.revokeToken(path.get("id"))),
             Route.of("createReusableJoinToken", "POST", REUSABLE, Need.ADMINISTER, "Creates a token for many agents.")
-                    .reads(ReusableTokenRequest.class)
-                    .returns(201, CreatedToken.class)
-                    .by((api, request, path) -> api.createReusable(body(request, ReusableTokenRequest.class))),
+                    .reads(ReusableToken.class)
+                    .returns(201, JoinToken.class)
+                    .by((api, request, path) ->
+                            api.createReusable(new ReusableTokenRequest(body(request, ReusableToken.class)))),
             Route.of("listMachines", "GET", MACHINES, Need.OPERATE, "Lists the agents that used a reusable token.")
-                    .returns(200, MachineApi.Rows.class)
+                    .returns(200, Machine.Listing.class)
                     .by((api, request, path) -> api.admission
                             .machines()
-                            .thenCombine(api.cluster.take(), MachineApi.Rows::of)
+                            .thenCombine(api.cluster.take(), MachineApi::machines)
                             .thenApply(all -> json(200, all))),
             Route.of("listRevokedAgents", "GET", REVOKED, Need.OPERATE, "Lists the agents with revoked certificates.")
-                    .returns(200, RevokedList.class)
+                    .returns(200, Nodes.RevokedAgents.class)
                     .by((api, request, path) -> api.admission.revokedAgents().thenApply(JoinApi::revoked)),
             Route.of("revokeAgent", "POST", REVOKED, Need.OPERATE, "Revokes the certificates of an agent.")
                     .reads(AgentName.class)
@@ -114,37 +121,6 @@ public final class JoinApi implements HttpHandler {
     private record Application(Optional<String> token, Optional<String> csr) {}
 
     private record Issued(String certificate) {}
-
-    private record TokenRequest(Optional<String> role, Optional<String> expires, Optional<String> name) {}
-
-    private record Token(
-            String id,
-            String role,
-            Instant made,
-            Instant expires,
-            Optional<String> name,
-            @JsonProperty("used_by") Optional<String> usedBy,
-            @JsonProperty("used_at") Optional<Instant> usedAt,
-            String state,
-            Optional<MachineApi.ReuseRow> reusable) {}
-
-    private record CreatedToken(
-            @JsonUnwrapped Token row,
-            String token,
-            @JsonProperty("ca_fingerprint") String caFingerprint) {}
-
-    private record Tokens(List<Token> tokens) {}
-
-    private record AgentName(Optional<String> name) {}
-
-    private record Revocation(String name, boolean admitted) {}
-
-    private record RevokedRow(
-            String name,
-            String key,
-            @JsonProperty("revoked_at") Instant revokedAt) {}
-
-    private record RevokedList(List<RevokedRow> agents) {}
 
     private final Router router = ROUTES.router(this)
             .onFailure(RejectedExecutionException.class, HttpError.as(429))
@@ -212,8 +188,8 @@ public final class JoinApi implements HttpHandler {
     private static HttpResponse revoked(List<RevokedAgent> agents) {
         return json(
                 200,
-                new RevokedList(agents.stream()
-                        .map(agent -> new RevokedRow(agent.name(), agent.key(), agent.at()))
+                new Nodes.RevokedAgents(agents.stream()
+                        .map(agent -> new Nodes.RevokedAgent(agent.name(), agent.key(), agent.at()))
                         .toList()));
     }
 
@@ -268,7 +244,7 @@ public final class JoinApi implements HttpHandler {
         return json(200, new Issued(chain));
     }
 
-    private CompletionStage<HttpResponse> createToken(TokenRequest body) {
+    private CompletionStage<HttpResponse> createToken(JoinToken.Request body) {
         String role = body.role().orElse(Peer.Role.AGENT.word());
         if (!role.equals(Peer.Role.AGENT.word())) {
             return answer(HttpResponse.message(
@@ -296,21 +272,7 @@ public final class JoinApi implements HttpHandler {
 
     private HttpResponse created(Admission.New made) {
         LOG.info("{} was created, valid until {}", made.token(), made.token().expires());
-        return json(201, new CreatedToken(row(made.token()), made.text(), Pem.fingerprint(tls.root())));
-    }
-
-    private Token row(JoinToken token) {
-
-        return new Token(
-                token.id(),
-                Peer.Role.AGENT.word(),
-                token.made(),
-                token.expires(),
-                token.name(),
-                token.use().map(use -> use.name()),
-                token.use().map(use -> use.at()),
-                token.state(clock.now()),
-                token.reuse().map(MachineApi.ReuseRow::of));
+        return json(201, MachineApi.token(made.token(), clock.now(), made.text(), Pem.fingerprint(tls.root())));
     }
 
     private static HttpResponse json(int status, Object body) {

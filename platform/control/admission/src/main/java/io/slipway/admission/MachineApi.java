@@ -1,66 +1,59 @@
 package io.slipway.admission;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.client.JoinToken;
+import io.slipway.client.Machine;
+import io.slipway.http.Peer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
-/** Reusable tokens and their machines, as the API shows them. */
+/** Describes tokens and their machines for the API. */
 final class MachineApi {
     private MachineApi() {}
 
-    record TermsRow(
-            Map<String, String> attributes,
-            @JsonProperty("public") boolean isPublic,
-            @JsonProperty("forget_after_seconds") long forgetAfterSeconds,
-            Optional<String> release) {
-        static TermsRow of(Terms terms) {
-            return new TermsRow(
-                    terms.attributes(), terms.isPublic(), terms.forgetAfter().toSeconds(), terms.release());
-        }
+    /** @param text like the fingerprint, empty unless the token has just been created */
+    static JoinToken token(io.slipway.admission.JoinToken token, Instant now, String text, String fingerprint) {
+        return new JoinToken(
+                token.id(),
+                Peer.Role.AGENT.word(),
+                token.made(),
+                token.expires(),
+                token.name().orElse(""),
+                token.use().map(use -> use.name()).orElse(""),
+                token.use().map(use -> use.at()),
+                token.state(now),
+                token.reuse().map(reuse -> new JoinToken.Reuse(reuse.limit(), reuse.used(), terms(reuse.terms()))),
+                text,
+                fingerprint);
     }
 
-    record ReuseRow(Optional<Integer> uses, long used, TermsRow terms) {
-        static ReuseRow of(JoinToken.Reuse reuse) {
-            return new ReuseRow(reuse.limit(), reuse.used(), TermsRow.of(reuse.terms()));
-        }
+    static Machine.Listing machines(List<io.slipway.admission.Machine> machines, Census census) {
+        return new Machine.Listing(machines.stream()
+                .map(machine -> {
+                    Optional<Census.Agent> agent =
+                            census.at(machine.name()).stream().findFirst();
+                    return new Machine(
+                            machine.name(),
+                            machine.key(),
+                            machine.token(),
+                            machine.joined(),
+                            agent.map(one -> word(one.presence())).orElse("unregistered"),
+                            agent.map(Census.Agent::version),
+                            census.holdsData(machine.name()),
+                            terms(machine.terms()));
+                })
+                .toList());
     }
 
-    record Row(
-            String name,
-            String key,
-            String token,
-            @JsonProperty("joined_at") Instant joinedAt,
-            String state,
-            Optional<String> version,
-            @JsonProperty("holds_data") boolean holdsData,
-            TermsRow terms) {
-        static Row of(Machine machine, Census census) {
-            Optional<Census.Agent> agent = census.at(machine.name()).stream().findFirst();
-            return new Row(
-                    machine.name(),
-                    machine.key(),
-                    machine.token(),
-                    machine.joined(),
-                    agent.map(one -> word(one.presence())).orElse("unregistered"),
-                    agent.map(Census.Agent::version),
-                    census.holdsData(machine.name()),
-                    TermsRow.of(machine.terms()));
-        }
-
-        private static String word(Census.Presence presence) {
-            return presence == Census.Presence.ANSWERS
-                    ? "active"
-                    : presence.name().toLowerCase(Locale.ROOT).replace('_', '-');
-        }
+    private static Machine.Terms terms(Terms terms) {
+        return new Machine.Terms(
+                terms.attributes(), terms.isPublic(), terms.forgetAfter().toSeconds(), terms.release());
     }
 
-    record Rows(List<Row> machines) {
-        static Rows of(List<Machine> machines, Census census) {
-            return new Rows(
-                    machines.stream().map(machine -> Row.of(machine, census)).toList());
-        }
+    private static String word(Census.Presence presence) {
+        return presence == Census.Presence.ANSWERS
+                ? "active"
+                : presence.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -1,6 +1,6 @@
 package io.slipway.admission;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.client.ReusableToken;
 import io.slipway.runtime.config.Setting;
 import java.time.Duration;
 import java.util.Map;
@@ -8,20 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The request for a token that several agents can use. Its methods throw {@link IllegalArgumentException} for a value
- * that is not valid.
- *
- * @param uses how many; empty for any number
- * @param expires a time span, or {@code never}; by default an hour
+ * Checks the request for a token that several agents can use. Its methods throw {@link IllegalArgumentException} for a
+ * value that is not valid.
  */
-record ReusableTokenRequest(
-        Optional<Integer> uses,
-        Optional<String> expires,
-        Optional<Map<String, String>> attributes,
-        Optional<String> pool,
-        @JsonProperty("public") Optional<Boolean> isPublic,
-        @JsonProperty("forget_after") Optional<String> forgetAfter,
-        Optional<String> release) {
+record ReusableTokenRequest(ReusableToken body) {
     private static final String POOL = "pool";
     private static final int ATTRIBUTES_MAX = 50;
     private static final int TEXT_MAX = 250;
@@ -30,16 +20,18 @@ record ReusableTokenRequest(
 
     /** Empty for a token that does not expire. */
     Optional<Duration> validity() {
-        return Optional.of(expires.orElse("1h"))
+        return Optional.of(body.expires().orElse("1h"))
                 .filter(text -> !text.equals("never"))
                 .map(text -> span("expires", text, ", or never"));
     }
 
     JoinToken.Reuse reuse(Census.Source cluster) {
-        require(uses.orElse(1) > 0, "uses " + uses.orElse(1) + ": expected 1 or more");
-        require(release.orElse("").length() <= TEXT_MAX, "release: expected at most " + TEXT_MAX + " characters");
-        Map<String, String> all = new TreeMap<>(attributes.orElse(Map.of()));
-        pool.ifPresent(name -> {
+        require(body.uses().orElse(1) > 0, "uses " + body.uses().orElse(1) + ": expected 1 or more");
+        require(
+                body.release().orElse("").length() <= TEXT_MAX,
+                "release: expected at most " + TEXT_MAX + " characters");
+        Map<String, String> all = new TreeMap<>(body.attributes().orElse(Map.of()));
+        body.pool().ifPresent(name -> {
             String other = all.put(POOL, name);
             require(
                     other == null || other.equals(name),
@@ -53,8 +45,9 @@ record ReusableTokenRequest(
                             + " without spaces or semicolons, such as zone:a");
             cluster.checkAttribute(name, value);
         });
-        long away = span("forget_after", forgetAfter.orElse("15m"), "").toMillis();
-        return new JoinToken.Reuse(uses, 0, new Terms(all, isPublic.orElse(false), away, release));
+        long away = span("forget_after", body.forgetAfter().orElse("15m"), "").toMillis();
+        return new JoinToken.Reuse(
+                body.uses(), 0, new Terms(all, body.isPublic().orElse(false), away, body.release()));
     }
 
     private static Duration span(String field, String text, String alternative) {

@@ -1,8 +1,13 @@
 package io.slipway.autoscale;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.autoscale.measure.Measurements;
 import io.slipway.autoscale.rule.Reading;
+import io.slipway.client.Autoscaling;
+import io.slipway.client.Autoscaling.Decision;
+import io.slipway.client.Autoscaling.Listing;
+import io.slipway.client.Autoscaling.Metric;
+import io.slipway.client.Autoscaling.Scaling;
+import io.slipway.client.json.Json;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -14,13 +19,11 @@ import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
-import io.slipway.http.paths.Tree;
 import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.AutoscaleJson;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.replication.NotLeadingException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -38,26 +41,11 @@ public final class AutoscaleApi implements HttpHandler {
                                     all.stream().map(AutoscaleApi::row).toList())))),
             Route.of("getAutoscaling", "GET", PATH + "/{app...}", Need.VIEW, "Returns the decisions for an app.")
                     .shows(Shows.OWN)
-                    .returns(200, Row.class)
+                    .returns(200, Autoscaling.class)
                     .by((api, request, path) -> api.respond(request, all -> one("/" + path.get("app"), all))));
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of("autoscale", PATH).serves(ROUTES);
-
-    private record Listing(List<Row> apps) {}
-
-    private record Row(
-            String id,
-            int instances,
-            @Tree("Autoscale") JsonNode autoscale,
-            Optional<Decision> decision,
-            List<Change> changes) {}
-
-    private record Decision(String at, int instances, int wanted, String rule, String reason, List<Metric> metrics) {}
-
-    private record Metric(String name, String text, Optional<Integer> wanted) {}
-
-    private record Change(String at, int from, int to, String reason) {}
 
     private final Autoscaler autoscaler;
     private final Router router = ROUTES.router(this);
@@ -95,11 +83,11 @@ public final class AutoscaleApi implements HttpHandler {
                 .orElseGet(() -> HttpResponse.message(404, "there is no app " + app + " with the field autoscale"));
     }
 
-    private static Row row(Autoscaler.Status status) {
-        return new Row(
+    private static Autoscaling row(Autoscaler.Status status) {
+        return new Autoscaling(
                 status.app().id().toString(),
                 status.app().instances(),
-                AutoscaleJson.write(status.policy()),
+                JsonCodec.PLAIN.read(AutoscaleJson.write(status.policy()), Json.class),
                 status.outcome()
                         .map(outcome -> new Decision(
                                 Timestamps.format(outcome.at()),
@@ -111,8 +99,8 @@ public final class AutoscaleApi implements HttpHandler {
                                         .map(AutoscaleApi::metric)
                                         .toList())),
                 status.history().changes().stream()
-                        .map(change ->
-                                new Change(Timestamps.format(change.at()), change.from(), change.to(), change.reason()))
+                        .map(change -> new Scaling(
+                                Timestamps.format(change.at()), change.from(), change.to(), change.reason()))
                         .toList());
     }
 

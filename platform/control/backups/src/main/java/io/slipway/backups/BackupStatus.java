@@ -1,40 +1,19 @@
 package io.slipway.backups;
 
 import io.slipway.backups.store.StoredBackup;
+import io.slipway.client.Backups;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * What the API shows of the schedule and its runs. It has no secrets.
- *
- * @param installer {@code included} or {@code missing}; empty if no installer manages the cluster
- */
-record BackupStatus(
-        Optional<Shown> schedule,
-        boolean paused,
-        boolean running,
-        long runs,
-        Optional<Instant> next,
-        Optional<StoredBackup> last,
-        Optional<BackupRecord.Failure> failure,
-        Optional<String> installer,
-        BackupRecord.ReadBack readBack) {
-    record Shown(
-            String to,
-            String s3Endpoint,
-            String s3Region,
-            String key,
-            String series,
-            String cron,
-            String zone,
-            int keep,
-            int keepDays,
-            String readBack) {}
+/** Describes the schedule and its runs for the API. */
+final class BackupStatus {
+    private BackupStatus() {}
 
-    static BackupStatus of(BackupState state, boolean paused, boolean running, Instant now) {
-        return new BackupStatus(
+    static Backups.Status of(BackupState state, boolean paused, boolean running, Instant now) {
+        BackupRecord.ReadBack read = state.reading();
+        return new Backups.Status(
                 state.schedule()
-                        .map(it -> new Shown(
+                        .map(it -> new Backups.Schedule(
                                 it.location().address(),
                                 it.location().endpoint(),
                                 it.location().region(),
@@ -49,9 +28,18 @@ record BackupStatus(
                 running,
                 state.results().runs(),
                 paused ? Optional.empty() : state.nextRun(now),
-                state.results().last(),
-                state.results().failure(),
-                state.installer().map(any -> state.installerFiles().isPresent() ? "included" : "missing"),
-                state.reading());
+                state.results().last().map(StoredBackup::file),
+                state.results()
+                        .failure()
+                        .map(it -> new Backups.Failure(it.since(), it.time(), it.message(), it.retry())),
+                state.installer().map(_ -> state.installerFiles().isPresent() ? "included" : "missing"),
+                new Backups.ReadBack(
+                        read.requested(),
+                        read.served(),
+                        read.tried(),
+                        read.time(),
+                        read.damaged(),
+                        read.damage(),
+                        read.failure()));
     }
 }

@@ -5,6 +5,9 @@ import io.slipway.backups.file.BackupException;
 import io.slipway.backups.file.BackupFile;
 import io.slipway.backups.store.BackupStore;
 import io.slipway.backups.store.StoredBackup;
+import io.slipway.client.Backups;
+import io.slipway.client.Backups.Requested;
+import io.slipway.client.Backups.ScheduleChange;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
@@ -20,7 +23,6 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import java.util.Base64;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -30,7 +32,7 @@ public final class BackupsApi implements HttpHandler {
 
     private static final Routes<BackupsApi> ROUTES = Routes.of(
             Route.of("getBackupStatus", "GET", PATH, Need.OPERATE, "Returns the state of scheduled backups.")
-                    .returns(200, BackupStatus.class)
+                    .returns(200, Backups.Status.class)
                     .by((api, request, path) -> api.status()),
             Route.of("runBackup", "POST", PATH, Need.OPERATE, "Starts a scheduled backup now.")
                     .returns(202, Requested.class)
@@ -41,21 +43,25 @@ public final class BackupsApi implements HttpHandler {
                             api.backups.requestReadBack().thenApply(run -> json(202, new Requested(run)))),
             Route.of("changeBackupSchedule", "PATCH", PATH + "/schedule", Need.ADMINISTER, "Sets the schedule.")
                     .reads(ScheduleChange.class)
-                    .returns(200, BackupStatus.class)
+                    .returns(200, Backups.Status.class)
                     .by((api, request, path) -> api.backups
-                            .change(body(request, ScheduleChange.class))
+                            .change(new ScheduleUpdate(body(request, ScheduleChange.class)))
                             .thenCompose(done -> api.status())),
             Route.of("deleteBackupSchedule", "DELETE", PATH + "/schedule", Need.ADMINISTER, "Switches backups off.")
-                    .returns(200, BackupStatus.class)
+                    .returns(200, Backups.Status.class)
                     .by((api, request, path) -> api.backups.switchOff().thenCompose(done -> api.status())),
             Route.of("putInstallerFiles", "PUT", PATH + "/installer", Need.ADMINISTER, "Adds the installer's files.")
-                    .reads(BackupRecord.Installer.class)
-                    .returns(200, BackupStatus.class)
+                    .reads(Backups.InstallerFiles.class)
+                    .returns(200, Backups.Status.class)
                     .by((api, request, path) ->
                             api.backups.keep(installer(request)).thenCompose(done -> api.status())),
             Route.of("listBackups", "GET", PATH + "/files", Need.OPERATE, "Lists the stored backups.")
-                    .returns(200, Listed.class)
-                    .by((api, request, path) -> api.backups.read(store -> json(200, new Listed(store.backups())))),
+                    .returns(200, Backups.Listing.class)
+                    .by((api, request, path) -> api.backups.read(store -> json(
+                            200,
+                            new Backups.Listing(store.backups().stream()
+                                    .map(StoredBackup::file)
+                                    .toList())))),
             Route.of("fetchBackup", "GET", PATH + "/files/{name}", Need.ADMINISTER, "Returns a stored backup.")
                     .returns(200, "application/octet-stream")
                     .by((api, request, path) -> api.backups.read(store -> file(store, path.get("name")))));
@@ -71,10 +77,6 @@ public final class BackupsApi implements HttpHandler {
             .onFailure(JsonException.class, HttpError::invalidBody)
             .onFailure(BackupException.class, HttpError.as(422))
             .onFailure(IllegalArgumentException.class, HttpError.as(422));
-
-    private record Requested(long run) {}
-
-    private record Listed(List<StoredBackup> backups) {}
 
     BackupsApi(ScheduledBackups backups) {
         this.backups = backups;
@@ -96,11 +98,11 @@ public final class BackupsApi implements HttpHandler {
     }
 
     private static BackupRecord.Installer installer(HttpRequest request) {
-        BackupRecord.Installer sent = body(request, BackupRecord.Installer.class);
+        Backups.InstallerFiles sent = body(request, Backups.InstallerFiles.class);
         if (!sent.key().isEmpty()) {
             BackupFile.check(Base64.getDecoder().decode(sent.files()), "of the installer");
         }
-        return sent;
+        return new BackupRecord.Installer(sent.key(), sent.files());
     }
 
     private static <T> T body(HttpRequest request, Class<T> type) {

@@ -5,6 +5,7 @@ import io.slipway.backups.store.BackupLocation;
 import io.slipway.backups.store.BackupStore;
 import io.slipway.backups.store.StoredBackup;
 import io.slipway.backups.store.StoredEpochs;
+import io.slipway.client.Backups;
 import io.slipway.http.paths.Started;
 import io.slipway.membership.epoch.Epochs;
 import io.slipway.replication.Decision;
@@ -152,13 +153,13 @@ public final class ScheduledBackups {
         return UNIT.well(problems.isEmpty() ? output : problems.get(0).cause()).withProblems(problems);
     }
 
-    CompletableFuture<BackupStatus> status() {
+    CompletableFuture<Backups.Status> status() {
         return shell.submit((it, now) -> Decision.reply(
                 BackupStatus.of(it.state(), it.state().isPausedFor(cluster.name()), running || requested, now)));
     }
 
     /** Tries the location first, so that a mistake does not replace a schedule that works. */
-    CompletableFuture<Boolean> change(ScheduleChange change) {
+    CompletableFuture<Boolean> change(ScheduleUpdate change) {
         String random = context.ids().hex(4);
         return shell.<BackupSchedule>submit(
                         (it, now) -> Decision.reply(change.applyTo(it.state().schedule(), now)))

@@ -6,6 +6,7 @@ import io.slipway.backups.store.BackupLocation;
 import io.slipway.backups.store.BackupStore;
 import io.slipway.backups.store.StoredBackup;
 import io.slipway.backups.store.StoredEpochs;
+import io.slipway.client.Backups;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.json.JsonCodec;
 import io.slipway.membership.epoch.EpochFiles;
@@ -90,8 +91,8 @@ class BackupEpochsTest {
 
         void schedule() {
             String body = "{\"to\":\"/b\",\"keep\":2,\"keepDays\":0,\"key\":\"09" + "0".repeat(62) + "\"}";
-            var unused =
-                    backups.change(JsonCodec.PLAIN.read(body.getBytes(StandardCharsets.UTF_8), ScheduleChange.class));
+            var unused = backups.change(new ScheduleUpdate(
+                    JsonCodec.PLAIN.read(body.getBytes(StandardCharsets.UTF_8), Backups.ScheduleChange.class)));
             time.settle();
         }
 

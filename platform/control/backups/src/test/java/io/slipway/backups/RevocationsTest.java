@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.store.BackupLocation;
 import io.slipway.backups.store.BackupStore;
+import io.slipway.client.Backups;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.json.JsonCodec;
 import io.slipway.membership.epoch.EpochFiles;
@@ -113,7 +114,8 @@ class RevocationsTest {
         MemoryDisk disk = new MemoryDisk();
         first = new Master("prod", disk, false, "ann", "bob", "cleo");
         String body = "{\"to\":\"/b\",\"key\":\"09" + "0".repeat(62) + "\"}";
-        var _ = first.backups.change(JsonCodec.PLAIN.read(body.getBytes(StandardCharsets.UTF_8), ScheduleChange.class));
+        var _ = first.backups.change(new ScheduleUpdate(
+                JsonCodec.PLAIN.read(body.getBytes(StandardCharsets.UTF_8), Backups.ScheduleChange.class)));
         pass();
         backup = disk.copy();
     }

@@ -2,10 +2,12 @@ package io.slipway.folders;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.access.permissions.Requester;
+import io.slipway.client.Folders.FolderChange;
+import io.slipway.client.Folders.Item;
+import io.slipway.client.Folders.Listing;
 import io.slipway.folders.ledger.Contents;
 import io.slipway.folders.ledger.Entry;
 import io.slipway.folders.ledger.Folder;
-import io.slipway.folders.ledger.FolderChange;
 import io.slipway.folders.ledger.FolderId;
 import io.slipway.folders.ledger.FolderRecord;
 import io.slipway.folders.ledger.Ledger;
@@ -36,7 +38,6 @@ import io.slipway.marathonapi.PathId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -80,29 +81,6 @@ public final class FoldersApi implements HttpHandler {
     private final Folders folders;
     private final Function<HttpRequest, String> users;
     private final Router router = ROUTES.router(this).onFailure(JsonException.class, HttpError::invalidBody);
-
-    private record Listing(List<FolderRow> folders) {}
-
-    /** @param left what the removal of a preview waits for */
-    private record FolderRow(
-            String name,
-            String path,
-            Stamp applied,
-            boolean unfinished,
-            Optional<Preview> preview,
-            List<String> left,
-            List<ObjectRow> objects) {}
-
-    /** @param state applying, applied, changed, removed; unchecked if it is not known */
-    private record ObjectRow(
-            String kind,
-            String id,
-            String file,
-            String digest,
-            boolean created,
-            Map<String, String> notes,
-            Stamp applied,
-            String state) {}
 
     /** @param users the name of the sender of a request; empty without logins */
     public FoldersApi(Folders folders, Function<HttpRequest, String> users) {
@@ -159,25 +137,26 @@ public final class FoldersApi implements HttpHandler {
         Sight sight = Sight.of(request);
         boolean check = request.query().flag("check", true);
         return folders.read().thenCombineAsync(folders.cluster().contents(), (ledger, contents) -> {
-            List<FolderRow> rows = new ArrayList<>();
+            var rows = new ArrayList<io.slipway.client.Folders.Folder>();
             for (Folder folder : ledger.folders().values()) {
                 FolderId id = folder.id();
-                List<ObjectRow> objects = folder.entries().values().stream()
+                List<Item> objects = folder.entries().values().stream()
                         .filter(entry -> isShown(entry.key(), id, within, sight))
                         .map(entry -> row(entry, check ? state(entry, contents) : "unchecked"))
                         .toList();
                 if (!objects.isEmpty() || (id.group().isWithin(within) && sees(sight, id.group()))) {
-                    rows.add(new FolderRow(
+                    rows.add(new io.slipway.client.Folders.Folder(
                             id.name(),
                             id.path(),
-                            folder.applied(),
+                            folder.applied().response(),
                             folder.unfinished(),
-                            folder.preview(),
+                            folder.preview().map(Preview::response),
                             folders.left(id),
                             objects));
                 }
             }
-            rows.sort(Comparator.comparing(FolderRow::path).thenComparing(FolderRow::name));
+            rows.sort(
+                    Comparator.comparing(io.slipway.client.Folders.Folder::path).thenComparing(row -> row.name()));
             return HttpResponse.json(200, JsonCodec.PLAIN.bytes(new Listing(rows)));
         });
     }
@@ -205,15 +184,15 @@ public final class FoldersApi implements HttpHandler {
                 .orElse("unchecked");
     }
 
-    private static ObjectRow row(Entry entry, String state) {
-        return new ObjectRow(
+    private static Item row(Entry entry, String state) {
+        return new Item(
                 entry.key().kind(),
                 entry.key().id(),
                 entry.file(),
                 entry.digest(),
                 entry.created(),
                 entry.notes(),
-                entry.applied(),
+                entry.applied().response(),
                 state);
     }
 }

@@ -3,9 +3,11 @@ package io.slipway.folders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.client.Folders.Claim;
+import io.slipway.client.Folders.FolderChange;
+import io.slipway.client.Folders.Terms;
 import io.slipway.folders.ledger.Contents;
 import io.slipway.folders.ledger.Entry;
-import io.slipway.folders.ledger.FolderChange;
 import io.slipway.folders.ledger.FolderId;
 import io.slipway.folders.ledger.ObjectKey;
 import io.slipway.folders.ledger.Recording;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class RecordingTest {
     private static final Stamp NOW =
             new Stamp(Instant.EPOCH, "ann", Optional.of("c0ffee"), Optional.empty(), Optional.empty());
-    private static final Optional<FolderChange.Terms> PREVIEW = Optional.of(new FolderChange.Terms(60, 1, 512, 2));
+    private static final Optional<Terms> PREVIEW = Optional.of(new Terms(60, 1, 512, 2));
     private static final FolderId SHOP = FolderId.of("/shop", "store");
     private static final ObjectKey WEB = new ObjectKey("app", "/shop/web");
 
@@ -31,8 +33,7 @@ class RecordingTest {
 
     private Optional<String> repository = Optional.empty();
 
-    private void record(
-            FolderId id, Optional<FolderChange.Terms> preview, boolean takeOver, FolderChange.Item... items) {
+    private void record(FolderId id, Optional<Terms> preview, boolean takeOver, Claim... items) {
         Contents contents = new Contents() {
             @Override
             public Optional<String> fingerprint(ObjectKey key) {
@@ -50,16 +51,16 @@ class RecordingTest {
         core.apply(core.decode(core.encode(new Recording(core.ledger(), id, change, stamp, contents).decide())));
     }
 
-    private void record(FolderId id, FolderChange.Item... items) {
+    private void record(FolderId id, Claim... items) {
         record(id, Optional.empty(), false, items);
     }
 
-    private static FolderChange.Item applied(String kind, String id) {
-        return new FolderChange.Item(kind, id, "file.yaml", Optional.of("digest"), false, Map.of("note", "text"));
+    private static Claim applied(String kind, String id) {
+        return new Claim(kind, id, "file.yaml", Optional.of("digest"), false, Map.of("note", "text"));
     }
 
-    private static FolderChange.Item creating(String id) {
-        return new FolderChange.Item("app", id, "file.yaml", Optional.empty(), true, Map.of());
+    private static Claim creating(String id) {
+        return new Claim("app", id, "file.yaml", Optional.empty(), true, Map.of());
     }
 
     @Test
@@ -90,7 +91,7 @@ class RecordingTest {
     void aFolderClaimsNothingOutsideItsPath() {
         record(FolderId.of("/", "all"), applied("receiver", "ops"));
 
-        for (FolderChange.Item item : List.of(
+        for (Claim item : List.of(
                 applied("app", "/shopping/web"),
                 applied("app", "/shop/../bank"),
                 applied("job", "bank.report"),

@@ -1,6 +1,7 @@
 package io.slipway.frontdoor;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.client.About;
+import io.slipway.client.About.Features;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -38,21 +39,6 @@ public final class AboutApi implements HttpHandler {
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of("about", PATH).serves(ROUTES);
-
-    private record About(
-            String version,
-            Optional<String> commit,
-            @JsonProperty("cluster_id") Optional<String> clusterId,
-            @JsonProperty("cluster_name") String clusterName,
-            @JsonProperty("certificate_expires") Optional<Instant> certificateExpires,
-            Features features) {}
-
-    private record Features(
-            boolean auth,
-            boolean tls,
-            @JsonProperty("several_masters") boolean severalMasters,
-            @JsonProperty("task_tokens") boolean taskTokens,
-            boolean packages) {}
 
     private final Router router = ROUTES.router(this);
     private final Supplier<String> cluster;
@@ -102,7 +88,7 @@ public final class AboutApi implements HttpHandler {
                     Optional.of(cluster.get()).filter(id -> !id.isEmpty()),
                     name,
                     certificateEnd.get(),
-                    new Features(auth, tls, severalMasters.getAsBoolean(), taskTokens, true));
+                    new Features(auth, tls, severalMasters.getAsBoolean(), Optional.of(taskTokens), true));
             return CompletableFuture.completedFuture(HttpResponse.json(200, JsonCodec.PLAIN.bytes(about)));
         } catch (LogException e) {
             return CompletableFuture.completedFuture(HttpResponse.message(503, String.valueOf(e.getMessage())));

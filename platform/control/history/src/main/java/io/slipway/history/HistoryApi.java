@@ -1,5 +1,6 @@
 package io.slipway.history;
 
+import io.slipway.client.History.Chart;
 import io.slipway.endpoints.Proxies;
 import io.slipway.history.measure.Round;
 import io.slipway.history.series.Figure;
@@ -103,7 +104,9 @@ public final class HistoryApi implements HttpHandler {
         return router.handle(request);
     }
 
-    /** A follower also shows its certificate when it forwards for a client, but then it adds that client's address. */
+    /**
+     * A follower also shows its certificate when it forwards for a client, but then it adds that client's address.
+     */
     private static boolean isFromMaster(HttpRequest request) {
         return request.peer().filter(peer -> peer.role() == Peer.Role.MASTER).isPresent()
                 && request.headers().all("X-Forwarded-For").stream().allMatch(OWN_PROCESS::equals);
@@ -160,7 +163,7 @@ public final class HistoryApi implements HttpHandler {
     private Chart chart(HttpRequest request, String id, String key, Set<Figure> without) throws IOException {
         Window window = Window.of(request.query(), clock.now());
         HistoryStore.Found found = read(List.of(key), window);
-        Chart.Axis axis = new Chart.Axis(window.span(), found.step());
+        ChartAxis axis = new ChartAxis(window.span(), found.step());
         Row row = found.rows().get(0);
         Sight sight = Sight.of(request);
         return axis.chart(
@@ -268,7 +271,7 @@ public final class HistoryApi implements HttpHandler {
         Map<Long, Point> old = new HashMap<>(whole.points()
                 .headMap(Span.around(Span.round(started) + 1, found.step()).start()));
         old.putAll(found.rows().get(1).points());
-        Chart.Axis axis = new Chart.Axis(window.span(), found.step());
+        ChartAxis axis = new ChartAxis(window.span(), found.step());
         Set<Figure> without = Set.of(Figure.WANTED);
         return axis.chart(
                 service,

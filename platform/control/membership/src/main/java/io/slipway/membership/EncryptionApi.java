@@ -1,5 +1,6 @@
 package io.slipway.membership;
 
+import io.slipway.client.LogEncryption;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -10,7 +11,6 @@ import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.json.JsonCodec;
-import io.slipway.replication.raft.EncryptionStatus;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.loop.Failures;
@@ -25,10 +25,10 @@ public final class EncryptionApi implements HttpHandler {
     private static final Routes<EncryptionApi> ROUTES = Routes.of(
             Route.of("getEncryption", "GET", PATH, Need.VIEW, "Tells whether the log is encrypted on all masters.")
                     .shows(Shows.NO_DEFINITIONS)
-                    .returns(200, EncryptionStatus.class)
+                    .returns(200, LogEncryption.class)
                     .by((api, request, path) -> api.statusAfter(CompletableFuture.completedFuture(null))),
             Route.of("encryptLog", "POST", PATH, Need.ADMINISTER, "Encrypts the log with the newest key.")
-                    .returns(200, EncryptionStatus.class)
+                    .returns(200, LogEncryption.class)
                     .by((api, request, path) -> api.encrypt()));
 
     /** What it serves. */
@@ -57,7 +57,9 @@ public final class EncryptionApi implements HttpHandler {
 
     private CompletionStage<HttpResponse> statusAfter(CompletableFuture<Void> change) {
         return change.thenCompose(done -> log.encryption())
-                .<HttpResponse>thenApply(status -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(status)))
+                .<HttpResponse>thenApply(status -> HttpResponse.json(
+                        200,
+                        JsonCodec.PLAIN.bytes(new LogEncryption(status.key(), status.complete(), status.problems()))))
                 .exceptionally(EncryptionApi::failed);
     }
 

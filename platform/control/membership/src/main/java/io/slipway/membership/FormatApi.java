@@ -1,5 +1,6 @@
 package io.slipway.membership;
 
+import io.slipway.client.LogFormat;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -31,10 +32,10 @@ public final class FormatApi implements HttpHandler {
             Route.of("getFormat", "GET", PATH, Need.VIEW, "Returns the format level of the log.")
                     .follower(Follower.READ)
                     .shows(Shows.NO_DEFINITIONS)
-                    .returns(200, Status.class)
+                    .returns(200, LogFormat.class)
                     .by((api, request, path) -> CompletableFuture.completedFuture(api.status())),
             Route.of("finalizeUpgrade", "POST", FINALIZE, Need.ADMINISTER, "Raises the format level to the latest.")
-                    .returns(200, Status.class)
+                    .returns(200, LogFormat.class)
                     .by((api, request, path) -> api.finalizeUpgrade()));
 
     /** What it serves. */
@@ -43,8 +44,6 @@ public final class FormatApi implements HttpHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(FormatApi.class);
     private static final int PROBLEMS_SHOWN = 10;
-
-    private record Status(int level, int latest, boolean finalized) {}
 
     private final Router router = ROUTES.router(this);
     private final RaftLog log;
@@ -63,8 +62,7 @@ public final class FormatApi implements HttpHandler {
 
     private HttpResponse status() {
         int level = log.formatLevel();
-        return HttpResponse.json(
-                200, JsonCodec.PLAIN.bytes(new Status(level, FormatLevel.LATEST, level == FormatLevel.LATEST)));
+        return HttpResponse.json(200, JsonCodec.PLAIN.bytes(new LogFormat(level, FormatLevel.LATEST)));
     }
 
     private CompletionStage<HttpResponse> finalizeUpgrade() {

@@ -1,7 +1,9 @@
 package io.slipway.membership;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.client.Master;
+import io.slipway.client.Master.Listing;
+import io.slipway.client.Master.NewMember;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
@@ -30,7 +32,6 @@ import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.version.Build;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -89,27 +90,6 @@ public final class MastersApi implements HttpHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(MastersApi.class);
 
-    private record NewMember(
-            Optional<String> id, Optional<String> host, Optional<Long> port, Optional<String> replace) {}
-
-    private record Listing(
-            Optional<String> leader,
-            @JsonProperty("last_backup") Optional<Instant> lastBackup,
-            List<Row> masters) {}
-
-    private record Row(
-            String id,
-            String host,
-            int port,
-            String role,
-            long term,
-            @JsonProperty("last_index") Optional<Long> lastIndex,
-            Optional<Long> lag,
-            @JsonProperty("silent_ms") Optional<Long> silentMs,
-            Optional<String> version,
-            Optional<String> commit,
-            Optional<String> url) {}
-
     private final Router router = ROUTES.router(this)
             .onFailure(JsonException.class, HttpError::invalidBody)
             .onFailure(LogException.class, HttpError.as(503));
@@ -160,16 +140,16 @@ public final class MastersApi implements HttpHandler {
     }
 
     private HttpResponse.Full list(Map<String, Build> builds) {
-        List<Row> rows = log.members().stream()
+        List<Master> rows = log.members().stream()
                 .map(status -> row(
                         status, Optional.ofNullable(builds.get(status.member().id()))))
                 .toList();
         return HttpResponse.json(200, JsonCodec.PLAIN.bytes(new Listing(log.leader(), leadership.lastBackup(), rows)));
     }
 
-    private Row row(MemberStatus status, Optional<Build> build) {
+    private Master row(MemberStatus status, Optional<Build> build) {
         Member member = status.member();
-        return new Row(
+        return new Master(
                 member.id(),
                 member.host(),
                 member.port(),
@@ -178,9 +158,9 @@ public final class MastersApi implements HttpHandler {
                 known(status.lastIndex()),
                 known(status.lag()),
                 known(status.silentMs()),
-                build.map(Build::version),
-                build.map(Build::commit),
-                leadership.url(member.id()).map(Object::toString));
+                build.map(Build::version).orElse(""),
+                build.map(Build::commit).orElse(""),
+                leadership.url(member.id()).map(Object::toString).orElse(""));
     }
 
     private static Optional<Long> known(long value) {

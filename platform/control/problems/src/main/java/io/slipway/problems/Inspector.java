@@ -1,12 +1,12 @@
 package io.slipway.problems;
 
+import io.slipway.client.Capacity.AppSpread;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.master.view.MasterView;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.ProblemList;
-import io.slipway.scheduler.moves.AppSpread;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.time.Duration;
 import java.time.Instant;

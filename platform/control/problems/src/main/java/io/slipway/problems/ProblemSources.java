@@ -1,11 +1,11 @@
 package io.slipway.problems;
 
+import io.slipway.client.Capacity.AppSpread;
 import io.slipway.endpoints.Proxies;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.master.health.NodeHealth;
 import io.slipway.master.view.MasterView;
-import io.slipway.scheduler.moves.AppSpread;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.slipway.problems;
 
+import io.slipway.client.ProblemReport;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -13,11 +14,9 @@ import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.JsonCodec;
-import io.slipway.json.JsonForms;
 import io.slipway.runtime.health.Incident;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.ProblemList;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,19 +37,13 @@ public final class ProblemsApi implements HttpHandler {
                     .query(
                             Parameter.whole("limit", "At most so many."),
                             Parameter.text("subject", "Only those of this app, job or node."))
-                    .returns(200, Page.class)
+                    .returns(200, ProblemReport.class)
                     .by((list, request, path) -> list.get().thenApply(all -> answer(request, all))));
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of("problems", PATH).serves(ROUTES);
 
     private final Router router;
-
-    /** @param total how many problems match, whatever the limit */
-    private record Page(List<Problem> problems, int total, List<String> unchecked, Instant at) {
-        static final JsonCodec CODEC = new JsonCodec(
-                JsonForms.as(Problem.Severity.class, String.class, Problem.Severity::text, Problem.Severity::of));
-    }
 
     ProblemsApi(Supplier<CompletableFuture<ProblemList>> list) {
         router = ROUTES.router(list);
@@ -78,12 +71,23 @@ public final class ProblemsApi implements HttpHandler {
         List<Problem> seen = visible.stream()
                 .filter(problem -> subject.map(problem.subject()::equals).orElse(true))
                 .toList();
-        List<Problem> shown = seen.stream()
+        List<ProblemReport.Item> shown = seen.stream()
                 .limit(limit.map(Integer::parseInt).orElse(seen.size()))
                 .map(problem -> new Incident(problem, effects.getOrDefault(problem.id(), List.of()))
                         .summary()
                         .shown())
+                .map(one -> new ProblemReport.Item(
+                        one.id(),
+                        one.kind(),
+                        one.severity().text(),
+                        one.subject(),
+                        one.path(),
+                        one.cause(),
+                        one.since(),
+                        one.next(),
+                        one.code()))
                 .toList();
-        return HttpResponse.json(200, Page.CODEC.bytes(new Page(shown, seen.size(), list.unchecked(), list.at())));
+        return HttpResponse.json(
+                200, JsonCodec.PLAIN.bytes(new ProblemReport(shown, seen.size(), list.unchecked(), list.at())));
     }
 }

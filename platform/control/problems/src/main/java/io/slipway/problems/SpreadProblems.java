@@ -1,7 +1,7 @@
 package io.slipway.problems;
 
+import io.slipway.client.Capacity.AppSpread;
 import io.slipway.runtime.health.Problem;
-import io.slipway.scheduler.moves.AppSpread;
 import java.time.Duration;
 
 /** Finds apps and pods that depend on one node or zone although another has room. */

@@ -1,5 +1,7 @@
 package io.slipway.scheduler;
 
+import io.slipway.client.Capacity;
+import io.slipway.client.Capacity.AppSpread;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.SchedulerView;
@@ -32,7 +34,6 @@ import io.slipway.scheduler.inplace.ImagePuller;
 import io.slipway.scheduler.inplace.VolumeHolds;
 import io.slipway.scheduler.inplace.VolumeUsers;
 import io.slipway.scheduler.journal.Entry;
-import io.slipway.scheduler.moves.AppSpread;
 import io.slipway.scheduler.moves.Moves;
 import io.slipway.scheduler.operations.AppOperations;
 import io.slipway.scheduler.operations.Checks;
@@ -170,7 +171,7 @@ public final class Scheduler implements AutoCloseable {
     }
 
     /** See {@link Moves#report}. */
-    public CompletableFuture<Moves.SpreadReport> spread(Fleet fleet, PathId path, boolean rebalance) {
+    public CompletableFuture<Capacity.Spread> spread(Fleet fleet, PathId path, boolean rebalance) {
         return engine.submit(
                 builder -> Decision.reply(engine.moves().orElseThrow().report(fleet, path, rebalance)));
     }
@@ -274,13 +275,17 @@ public final class Scheduler implements AutoCloseable {
         return engine.finish(timeout);
     }
 
-    /** Disconnects from the master; tasks continue. Requests that are not answered yet may or may not take effect. */
+    /**
+     * Disconnects from the master; tasks continue. Requests that are not answered yet may or may not take effect.
+     */
     @Override
     public void close() {
         engine.close();
     }
 
-    /** Starts and stops nothing until {@link #resume}. Call it before a log starts that was restored from a backup. */
+    /**
+     * Starts and stops nothing until {@link #resume}. Call it before a log starts that was restored from a backup.
+     */
     public void hold() {
         engine.hold();
     }

@@ -1,5 +1,6 @@
 package io.slipway.volumes;
 
+import io.slipway.client.Volumes;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.NamedVolume;
 import io.slipway.marathonapi.PathId;
@@ -59,11 +60,12 @@ final class Creation extends TransferCore {
         return true;
     }
 
-    private void place(Optional<EngineSearch.EngineVolume> source) {
+    private void place(Optional<Volumes.EngineVolume> source) {
         ask(new Effect.ReadFleet(), fleet -> {
             // Tasks may have it already; and a copy out of a virtual machine would lose the owners of its files.
-            Optional<EngineSearch.EngineVolume> kept = source.filter(one -> one.volume() != null
-                    || node(fleet, one.agentId()).attributes().values().containsKey("container-vm"));
+            Optional<Volumes.EngineVolume> kept =
+                    source.filter(one -> one.volume().isPresent()
+                            || node(fleet, one.agentId()).attributes().values().containsKey("container-vm"));
             if (kept.isPresent()) {
                 name(node(fleet, kept.get().agentId()), kept.get().name());
             } else {
@@ -74,7 +76,7 @@ final class Creation extends TransferCore {
         });
     }
 
-    private void fill(Agent agent, Optional<EngineSearch.EngineVolume> source, Runnable then) {
+    private void fill(Agent agent, Optional<Volumes.EngineVolume> source, Runnable then) {
         String id = VolumeNames.id(group, NamedVolume.shortName(order.volume()), VolumeLocation.NO_INSTANCE, unique);
         if (source.isEmpty() && !Boolean.TRUE.equals(order.archive())) {
             ask(new Effect.Change(agent, "create", new VolumeCalls.Delete(framework, id)), created -> then.run());
@@ -112,9 +114,9 @@ final class Creation extends TransferCore {
         emit(new Effect.End(false, reason));
     }
 
-    private EngineSearch.EngineVolume source(String engine, EngineSearch.EngineVolumes found) {
+    private Volumes.EngineVolume source(String engine, Volumes.EngineVolumes found) {
         String to = order.to();
-        List<EngineSearch.EngineVolume> all = found.volumes().stream()
+        List<Volumes.EngineVolume> all = found.volumes().stream()
                 .filter(one ->
                         found.volumes().size() == 1 || to == null || to.equals(one.host()) || to.equals(one.agentId()))
                 .toList();
@@ -128,11 +130,11 @@ final class Creation extends TransferCore {
                                     .collect(Collectors.joining("; "))
                             : "the engines of "
                                     + all.stream()
-                                            .map(EngineSearch.EngineVolume::host)
+                                            .map(Volumes.EngineVolume::host)
                                             .collect(Collectors.joining(", "))
                                     + " each have a volume " + engine + "; choose one with --node");
         }
-        if (all.get(0).volume() == null && !all.get(0).containers().isEmpty()) {
+        if (all.get(0).volume().isEmpty() && !all.get(0).containers().isEmpty()) {
             throw new ApiError(
                     409,
                     "the container " + all.get(0).containers().get(0) + " uses " + engine

@@ -1,5 +1,6 @@
 package io.slipway.volumes;
 
+import io.slipway.client.Volumes;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.agent.BackupCalls;
@@ -24,7 +25,7 @@ sealed interface Effect {
             return new Agent(volume.agentId().value(), volume.hostname());
         }
 
-        static Agent of(VolumeCatalog.Row volume) {
+        static Agent of(Volumes.Volume volume) {
             return new Agent(volume.agentId(), volume.host());
         }
     }
@@ -56,7 +57,7 @@ sealed interface Effect {
     /** @param agentId null for all */
     record Find(PathId path, @Nullable String agentId) implements Question<VolumeCatalog.Found> {}
 
-    record FindInEngines(String name) implements Question<EngineSearch.EngineVolumes> {}
+    record FindInEngines(String name) implements Question<Volumes.EngineVolumes> {}
 
     record FindBackup(Transfer.FromBackup backup) implements Question<BackupCalls.Repository> {}
 

@@ -1,5 +1,7 @@
 package io.slipway.volumes;
 
+import io.slipway.client.Volumes.EngineVolume;
+import io.slipway.client.Volumes.EngineVolumes;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.VolumeCalls;
@@ -8,6 +10,7 @@ import io.slipway.runtime.loop.Failures;
 import io.slipway.scheduler.instance.VolumeLocation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,26 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 record EngineSearch(VolumeCatalog catalog) {
     private static final long WAIT_SECONDS = 15;
-
-    /**
-     * A local volume of an engine.
-     *
-     * @param containers the names of the running containers that mount it
-     * @param volume the id under which the masters know it; null if they do not
-     */
-    record EngineVolume(
-            String name,
-            String agentId,
-            String host,
-            List<String> containers,
-            @Nullable String volume) {}
-
-    /**
-     * What was found.
-     *
-     * @param warnings about the nodes that could not be asked
-     */
-    record EngineVolumes(List<EngineVolume> volumes, List<String> warnings) {}
 
     static boolean hasEngine(Fleet.Member agent) {
         return new Value.Text("docker").equals(agent.attributes().values().get(TaskInfo.ENGINE_ATTRIBUTE));
@@ -78,12 +61,11 @@ record EngineSearch(VolumeCatalog catalog) {
         Map<String, EngineVolume> found = new TreeMap<>();
         for (Answer answer : answers) {
             for (VolumeCalls.EngineVolume one : answer.volumes()) {
-                String id = catalog.scheduler().snapshot().volumes().stream()
+                Optional<String> id = catalog.scheduler().snapshot().volumes().stream()
                         .filter(known -> one.name().equals(known.engine())
                                 && known.agentId().equals(answer.agent().id()))
                         .map(VolumeLocation::persistenceId)
-                        .findFirst()
-                        .orElse(null);
+                        .findFirst();
                 String machine = answer.agent().hostname().replaceFirst("^127(\\.\\d+){3}$", "localhost");
                 found.merge(
                         machine + one.folder(),
@@ -93,7 +75,7 @@ record EngineSearch(VolumeCatalog catalog) {
                                 answer.agent().hostname(),
                                 one.containers(),
                                 id),
-                        (first, next) -> next.volume() == null ? first : next);
+                        (first, next) -> next.volume().isEmpty() ? first : next);
             }
         }
         return new EngineVolumes(

@@ -1,5 +1,6 @@
 package io.slipway.volumes;
 
+import io.slipway.client.Volumes;
 import io.slipway.http.HttpHandler;
 import io.slipway.marathonapi.PathId;
 import io.slipway.master.Master;
@@ -39,12 +40,8 @@ public final class TeamVolumes {
         return find(team, measure)
                 .thenApply(found -> found.items().stream()
                         .map(VolumeCatalog.Item::row)
-                        .map(row -> new Folder(
-                                row.id(),
-                                row.host(),
-                                Optional.ofNullable(row.usedBytes()),
-                                row.recorded(),
-                                isDeletable(row)))
+                        .map(row ->
+                                new Folder(row.id(), row.host(), row.usedBytes(), row.isRecorded(), isDeletable(row)))
                         .toList());
     }
 
@@ -53,7 +50,7 @@ public final class TeamVolumes {
         return find(team, false)
                 .thenCompose(found -> CompletableFuture.allOf(found.items().stream()
                         .map(VolumeCatalog.Item::row)
-                        .filter(row -> !row.recorded() && isDeletable(row))
+                        .filter(row -> !row.isRecorded() && isDeletable(row))
                         .map(row -> catalog.agent(row.agentId(), row.host())
                                 .call(
                                         "delete",
@@ -62,7 +59,7 @@ public final class TeamVolumes {
                         .toArray(CompletableFuture<?>[]::new)));
     }
 
-    private static boolean isDeletable(VolumeCatalog.Row row) {
+    private static boolean isDeletable(Volumes.Volume row) {
         return !row.kind().equals("host") && !row.kind().equals("engine");
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.volumes;
 
+import io.slipway.client.Volumes;
 import io.slipway.http.HttpResponse;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
@@ -11,7 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The progress of one backup, restore or move, which its shell shares with the client's requests. Thread-safe. */
+/**
+ * The progress of one backup, restore or move, which its shell shares with the client's requests. Thread-safe.
+ */
 final class Transfer {
     private final String id;
     private final PathId app;
@@ -54,12 +57,6 @@ final class Transfer {
     /** A scheduled backup as the source of a restore, with the app and the origin of its volume. */
     record FromBackup(String app, String origin, long number) {}
 
-    /**
-     * @param state {@code running}, {@code open} while the client has to send or read, {@code done} or {@code
-     * failed}
-     */
-    record Status(String id, String kind, String volume, String state, String message, long bytes) {}
-
     private record Stage(String state, String message) {}
 
     Transfer(String id, PathId app, Order order, Clock clock) {
@@ -86,9 +83,9 @@ final class Transfer {
         return order;
     }
 
-    Status status() {
+    Volumes.Progress status() {
         Stage now = stage;
-        return new Status(id, order.kind(), order.volume(), now.state(), now.message(), bytes.get());
+        return new Volumes.Progress(id, order.kind(), order.volume(), now.state(), now.message(), bytes.get());
     }
 
     boolean hasEnded() {

@@ -1,5 +1,6 @@
 package io.slipway.volumes;
 
+import io.slipway.client.Volumes;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.PathId;
@@ -416,7 +417,7 @@ final class TransferRun extends TransferCore {
     }
 
     private static void requireFolder(Item one) {
-        if (one.row().folder() == null) {
+        if (one.row().folder().isEmpty()) {
             throw new ApiError(
                     409, one.row().id() + " cannot be read: " + one.row().note());
         }
@@ -446,15 +447,15 @@ final class TransferRun extends TransferCore {
     }
 
     private void stop(List<VolumeLocation> volumes, String reason, Runnable then) {
-        VolumeCatalog.Row row = item.row();
+        Volumes.Volume row = item.row();
         decide("holdFor", all -> all.holdFor(volumes, reason), held -> {
             hold = held;
             decide("stop", all -> all.stop(held), wereRunning -> {
                 if (wereRunning) {
                     emit(new Effect.Progress(
-                            row.instance() == null
+                            row.instance().isEmpty()
                                     ? "stopping " + String.join(", ", row.users())
-                                    : "stopping instance " + row.instance() + " of " + row.app()));
+                                    : "stopping instance " + row.instance().get() + " of " + row.app()));
                 }
                 then.run();
             });
@@ -478,7 +479,7 @@ final class TransferRun extends TransferCore {
     }
 
     private void read(Item volume, boolean live, Consumer<Session> then) {
-        VolumeCatalog.Row row = volume.row();
+        Volumes.Volume row = volume.row();
         open(Agent.of(row), "read", new VolumeCalls.Read(found.framework(), row.id(), live), then);
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.volumes;
 
+import io.slipway.client.Volumes.Volume;
 import io.slipway.http.HttpHandler;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
@@ -15,7 +16,6 @@ import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.instance.VolumeNames;
 import io.slipway.scheduler.operations.VolumeOperations;
 import io.slipway.volumes.backups.VolumeBackups;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -49,45 +49,11 @@ record VolumeCatalog(
     private static final long WAIT_SECONDS = 15;
 
     /**
-     * A volume as the API shows it.
-     *
-     * @param state {@code in-use}; {@code kept} for an app that may use it again; {@code orphan}; or "lost" with
-     *     its node
-     * @param kind "persistent" for that of an instance, "named", "engine" or "host"
-     * @param names its full name, and earlier ones that still work
-     * @param users the apps and pods that mount it, and the jobs by their paths
-     * @param lastBackup the time of its last good backup; null if it has none
-     * @param recorded whether the masters know it
-     * @param instance null, like the path, for a folder that is not on record
-     * @param note why it is in that state, or what is wrong with it
-     */
-    record Row(
-            String id,
-            String app,
-            @Nullable Integer instance,
-            @Nullable String path,
-            String state,
-            String note,
-            String agentId,
-            String host,
-            @Nullable String task,
-            @Nullable Long sizeMb,
-            @Nullable Long usedBytes,
-            @Nullable Long freeBytes,
-            @Nullable String folder,
-            String kind,
-            List<String> names,
-            List<String> users,
-            @Nullable String engine,
-            boolean recorded,
-            @Nullable Instant lastBackup) {}
-
-    /**
      * @param known null for a folder that is not on record
      * @param isAbsent whether its node has answered that it has no folder for it
      */
     record Item(
-            Row row, VolumeOperations.@Nullable Known known, VolumeCalls.@Nullable Stored stored, boolean isAbsent) {
+            Volume row, VolumeOperations.@Nullable Known known, VolumeCalls.@Nullable Stored stored, boolean isAbsent) {
 
         /** Whether it has a restored dump that is not loaded yet. */
         boolean isUnloaded() {
@@ -102,7 +68,7 @@ record VolumeCatalog(
 
     /** @param warnings about the agents that could not be asked */
     record Found(String framework, List<Item> items, List<String> warnings) {
-        Found only(Predicate<Row> wanted) {
+        Found only(Predicate<Volume> wanted) {
             return new Found(
                     framework,
                     items.stream().filter(item -> wanted.test(item.row())).toList(),
@@ -246,10 +212,10 @@ record VolumeCatalog(
                 answer == null ? "its node is not connected" : Objects.requireNonNullElse(answer.problem(), NO_FOLDER);
         String state = known.wanted() ? "in-use" : known.users().isEmpty() ? "orphan" : "kept";
         boolean owned = at.index() != VolumeLocation.NO_INSTANCE;
-        Row row = new Row(
+        Volume row = new Volume(
                 at.persistenceId(),
                 at.app().toString(),
-                owned ? at.index() : null,
+                owned ? Optional.of((long) at.index()) : Optional.empty(),
                 at.containerPath(),
                 at.lost() ? "lost" : state,
                 at.lost()
@@ -260,17 +226,17 @@ record VolumeCatalog(
                                         .orElse(note(known)),
                 at.agentId().value(),
                 at.hostname(),
-                known.task(),
-                known.sizeMb(),
-                stored.map(VolumeCalls.Stored::usedBytes).orElse(null),
-                stored.map(VolumeCalls.Stored::freeBytes).orElse(null),
-                stored.map(VolumeCalls.Stored::folder).orElse(null),
+                Objects.requireNonNullElse(known.task(), ""),
+                Optional.ofNullable(known.sizeMb()),
+                stored.map(VolumeCalls.Stored::usedBytes),
+                stored.map(VolumeCalls.Stored::freeBytes),
+                stored.map(VolumeCalls.Stored::folder).orElse(""),
                 owned ? "persistent" : at.isHostPath() ? "host" : at.name() == null ? "engine" : "named",
                 at.names(),
                 known.users().stream().map(user -> user.id().toString()).toList(),
-                at.engine(),
+                Optional.ofNullable(at.engine()),
                 true,
-                backups.lastBackup(at.origin()).orElse(null));
+                backups.lastBackup(at.origin()));
         boolean absent =
                 !at.lost() && stored.isEmpty() && !at.isHostPath() && answer != null && answer.problem() == null;
         return new Item(row, known, stored.orElse(null), absent);
@@ -316,28 +282,28 @@ record VolumeCatalog(
                 : "its app was scaled down";
     }
 
-    private static Row orphan(VolumeCalls.Stored stored, Fleet.Member agent) {
-        return new Row(
+    private static Volume orphan(VolumeCalls.Stored stored, Fleet.Member agent) {
+        return new Volume(
                 stored.id(),
                 VolumeNames.appOf(stored.id()).toString(),
-                null,
-                null,
+                Optional.empty(),
+                "",
                 "orphan",
                 stored.id().matches(".*@\\d{8}T[\\d.]+Z")
                         ? "the content before a restore"
                         : "the masters have no record of it",
                 agent.id().value(),
                 agent.hostname(),
-                null,
-                null,
-                stored.usedBytes(),
-                stored.freeBytes(),
+                "",
+                Optional.empty(),
+                Optional.ofNullable(stored.usedBytes()),
+                Optional.ofNullable(stored.freeBytes()),
                 stored.folder(),
                 stored.engine() == null ? "persistent" : "engine",
                 List.of(),
                 List.of(),
-                stored.engine(),
+                Optional.ofNullable(stored.engine()),
                 false,
-                null);
+                Optional.empty());
     }
 }

@@ -1,6 +1,9 @@
 package io.slipway.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.client.Volumes;
+import io.slipway.client.Volumes.Listing;
+import io.slipway.client.Volumes.Renaming;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -66,7 +69,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
             Route.of("deleteVolume", "DELETE", PATH, Need.CHANGE, "Deletes an unused volume with its data.")
                     .about(OWNER)
                     .query(APP, AGENT, Parameter.text("id", "The id of the volume."))
-                    .returns(200, VolumeCatalog.Row.class)
+                    .returns(200, Volumes.Volume.class)
                     .by((api, request, path) -> api.remove(request)),
             Route.of("renameVolume", "PATCH", PATH, Need.CHANGE, "Gives a volume a name in its group.")
                     .about(OWNER)
@@ -82,7 +85,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
                             "Finds the nodes whose engines have a volume of this name.")
                     .about(OWNER)
                     .query(APP, Parameter.text("name", "Its name in the engine."))
-                    .returns(200, EngineSearch.EngineVolumes.class)
+                    .returns(200, Volumes.EngineVolumes.class)
                     .by((api, request, path) -> new EngineSearch(api.catalog)
                             .find(request.query().first("name").orElse(""))
                             .thenApply(VolumesApi::json)),
@@ -96,17 +99,17 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
                             apps(request).map(PathId::toString).toList())
                     .query(APP, Parameter.text("backupOf", "The app whose backup is restored, if it is another."))
                     .reads(Transfer.Order.class)
-                    .returns(200, Transfer.Status.class)
+                    .returns(200, Volumes.Progress.class)
                     .by((api, request, path) -> api.start(request, path.get("id"))),
             Route.of("getTransfer", "GET", TRANSFER, Need.CHANGE, "Returns the state of a transfer.")
                     .about(OWNER)
                     .query(APP)
-                    .returns(200, Transfer.Status.class)
+                    .returns(200, Volumes.Progress.class)
                     .by((api, request, path) -> status(api.transfer(request, path.get("id")))),
             Route.of("cancelTransfer", "DELETE", TRANSFER, Need.CHANGE, "Cancels a transfer.")
                     .about(OWNER)
                     .query(APP)
-                    .returns(200, Transfer.Status.class)
+                    .returns(200, Volumes.Progress.class)
                     .by((api, request, path) -> cancel(api.transfer(request, path.get("id")))),
             Route.of("readTransfer", "GET", TRANSFER + "/data", Need.CHANGE, "Returns the next part of a backup.")
                     .about(OWNER)
@@ -137,13 +140,6 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
             .onFailure(NotLeadingException.class, RetryResponses::unavailable)
             .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
     private final Map<String, Transfer> transfers = new LinkedHashMap<>();
-
-    /** The id of a volume, and its new full name. */
-    private record Renaming(String id, String name) {}
-
-    /** @param named always true; commands of release 0.4.0 use named volumes only then */
-    private record Listing(
-            List<VolumeCatalog.Row> volumes, List<Transfer.Status> transfers, List<String> warnings, boolean named) {}
 
     /**
      * @param agents finds the API of an agent by its id
@@ -232,7 +228,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
             VolumeCatalog.Item item = found.get(
                     request.query().first("id").orElse(""),
                     request.query().first("agentId").orElse(null));
-            VolumeCatalog.Row row = item.row();
+            Volumes.Volume row = item.row();
             VolumeOperations.Known known = item.known();
             CompletableFuture<?> removed = known == null
                     ? catalog.agent(row.agentId(), row.host())
@@ -255,7 +251,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         Renaming wanted = body(request, Renaming.class);
         return catalog.of(app(request))
                 .thenCompose(found -> {
-                    VolumeOperations.Known known = Objects.requireNonNull(found.only(VolumeCatalog.Row::recorded)
+                    VolumeOperations.Known known = Objects.requireNonNull(found.only(Volumes.Volume::isRecorded)
                             .get(wanted.id(), null)
                             .known());
                     known.users().forEach(reviewOf(request)::checkVolumesOf);

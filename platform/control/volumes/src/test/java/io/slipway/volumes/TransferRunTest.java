@@ -3,6 +3,7 @@ package io.slipway.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.client.Volumes;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.AgentId;
@@ -22,12 +23,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The effects of transfers, for scripted answers. {@code TransferScenariosTest} has a real scheduler answer. */
+/**
+ * The effects of transfers, for scripted answers. {@code TransferScenariosTest} has a real scheduler answer.
+ */
 class TransferRunTest {
     private static final PathId APP = PathId.absolute("/db");
     private static final VolumeLocation OLD = at("old", "a");
@@ -259,9 +263,10 @@ class TransferRunTest {
         assertThat(trace).containsExactly("requireFree", "findinengines", "readfleet", "create", "find");
     }
 
-    private static EngineSearch.EngineVolumes inEngine(@Nullable String id) {
-        return new EngineSearch.EngineVolumes(
-                List.of(new EngineSearch.EngineVolume("compose_files", "a", "a", List.of(), id)), List.of());
+    private static Volumes.EngineVolumes inEngine(@Nullable String id) {
+        return new Volumes.EngineVolumes(
+                List.of(new Volumes.EngineVolume("compose_files", "a", "a", List.of(), Optional.ofNullable(id))),
+                List.of());
     }
 
     private static VolumeLocation at(String id, String agent) {
@@ -273,26 +278,26 @@ class TransferRunTest {
     }
 
     private VolumeCatalog.Found found() {
-        VolumeCatalog.Row row = new VolumeCatalog.Row(
+        Volumes.Volume row = new Volumes.Volume(
                 "old",
                 "/db",
-                0,
+                Optional.of(0L),
                 "data",
                 "in-use",
                 "",
                 "a",
                 "a",
-                null,
-                null,
-                null,
-                null,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 "/old",
                 "persistent",
                 List.of(),
                 List.of("/db"),
-                null,
+                Optional.empty(),
                 true,
-                null);
+                Optional.empty());
         VolumeOperations.Known known = new VolumeOperations.Known(volume, null, null, true, List.of(), List.of());
         VolumeCalls.Stored stored = new VolumeCalls.Stored("old", "/old", null, 0, null, null, unloaded);
         return new VolumeCatalog.Found(

@@ -1,8 +1,7 @@
 package io.slipway.routing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.EdgeStatus;
+import io.slipway.client.json.Json;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.Proxies;
 import io.slipway.http.Headers;
@@ -17,7 +16,7 @@ import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
-import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.runtime.web.ServiceLogin;
 import java.net.URI;
@@ -38,7 +37,7 @@ public final class RoutesApi implements HttpHandler {
     private static final Routes<RoutesApi> ROUTES = Routes.of(Route.of(
                     "listEdgeRoutes", "GET", PATH, Need.VIEW, "Lists the routes of each instance of edge, with errors.")
             .shows(Shows.OWN)
-            .returns(200, "edges:[object]")
+            .returns(200, EdgeStatus.Listing.class)
             .by((api, request, path) -> api.list(Sight.of(request))));
 
     /** What it serves. */
@@ -66,7 +65,7 @@ public final class RoutesApi implements HttpHandler {
 
     /** Only the apps that may report as load balancers are asked. An instance that does not answer is left out. */
     private CompletionStage<HttpResponse> list(Sight sight) {
-        List<CompletableFuture<Optional<JsonNode>>> pages = new ArrayList<>();
+        List<CompletableFuture<Optional<EdgeStatus>>> pages = new ArrayList<>();
         Set<String> reporting =
                 proxies.balancers().stream().map(Proxies.About::task).collect(Collectors.toSet());
         feed.apps().values().stream()
@@ -77,17 +76,14 @@ public final class RoutesApi implements HttpHandler {
                         .filter(instance -> reporting.contains(instance.task()))
                         .forEach(instance -> pages.add(ask(edge, instance, sight))));
         return CompletableFuture.allOf(pages.toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> {
-                    ObjectNode json = Json.object();
-                    json.putArray("edges")
-                            .addAll(pages.stream()
-                                    .flatMap(page -> page.join().stream())
-                                    .toList());
-                    return HttpResponse.json(200, Json.bytes(json));
-                });
+                .thenApply(done -> HttpResponse.json(
+                        200,
+                        JsonCodec.PLAIN.bytes(new EdgeStatus.Listing(pages.stream()
+                                .flatMap(page -> page.join().stream())
+                                .toList()))));
     }
 
-    private CompletableFuture<Optional<JsonNode>> ask(ServiceRoute edge, ServiceRoute.Backend instance, Sight sight) {
+    private CompletableFuture<Optional<EdgeStatus>> ask(ServiceRoute edge, ServiceRoute.Backend instance, Sight sight) {
         Headers login = Optional.of(edge.password())
                 .filter(path -> !path.isEmpty())
                 .flatMap(secrets)
@@ -99,32 +95,28 @@ public final class RoutesApi implements HttpHandler {
                         .filter(any -> response.status() == 200)
                         .map(any -> within(
                                 sight,
-                                Json.parse(response.body()),
+                                Json.parse(response.body()).as(EdgeStatus.class),
                                 edge.labels().name())))
                 .exceptionally(failure -> Optional.empty());
     }
 
     /** Certificates are left out, because one can have the hosts of several teams. */
-    static JsonNode within(Sight sight, JsonNode page, String name) {
-        ObjectNode own = Json.object()
-                .put("name", name)
-                .put("host", page.path("host").asText())
-                .put("serves", page.path("serves").asBoolean());
-        ArrayNode routes = own.putArray("routes");
+    static EdgeStatus within(Sight sight, EdgeStatus page, String name) {
         // The name of a deployment group ends with its path.
-        page.path("routes")
-                .valueStream()
-                .filter(route -> sight.sees(route.path("service").asText().replaceFirst("^the .* ", "")))
-                .forEach(routes::add);
-        ArrayNode faults = own.putArray("faults");
-        ArrayNode problems = own.putArray("problems");
-        for (JsonNode fault : page.path("faults")) {
-            String app = fault.path("app").asText();
-            if (!app.isEmpty() && sight.sees(app)) {
-                faults.add(fault);
-                problems.add(fault.path("reason"));
-            }
-        }
-        return own;
+        List<EdgeStatus.Route> routes = page.routes().stream()
+                .filter(route -> sight.sees(route.service().replaceFirst("^the .* ", "")))
+                .toList();
+        List<EdgeStatus.Fault> faults = page.faults().stream()
+                .filter(fault -> !fault.app().isEmpty() && sight.sees(fault.app()))
+                .toList();
+        return new EdgeStatus(
+                name,
+                page.host(),
+                page.serves(),
+                routes,
+                Optional.empty(),
+                faults.stream().map(EdgeStatus.Fault::reason).toList(),
+                faults,
+                Optional.empty());
     }
 }

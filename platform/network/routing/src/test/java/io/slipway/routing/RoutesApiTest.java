@@ -2,9 +2,10 @@ package io.slipway.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.client.EdgeStatus;
+import io.slipway.client.json.Json;
 import io.slipway.http.paths.Sight;
-import io.slipway.json.Json;
+import io.slipway.testing.Responses;
 import org.junit.jupiter.api.Test;
 
 class RoutesApiTest {
@@ -21,16 +22,17 @@ class RoutesApiTest {
                 return false;
             }
         };
-        JsonNode page = Json.parse("""
+        String page = """
             {"host": "lb", "serves": true, "certificates": [{"names": ["lab.test"]}], "problems": ["of lab"],
              "routes": [{"service": "/shop/web"}, {"service": "/lab/web"}, {"service": "the deployment group a in /shop/"},
                         {"service": "the deployment group /shop/ in /lab/"}],
-             "faults": [{"app": "/shop/web", "reason": "own"}, {"app": "/lab/web", "reason": "of lab"}, {"app": "", "reason": "lab.test"}]}""");
+             "faults": [{"app": "/shop/web", "reason": "own"}, {"app": "/lab/web", "reason": "of lab"}, {"app": "", "reason": "lab.test"}]}""";
 
-        JsonNode own = RoutesApi.within(shop, page, "edge");
+        EdgeStatus own = RoutesApi.within(
+                shop, Json.parse(Responses.complete(page, EdgeStatus.class)).as(EdgeStatus.class), "edge");
 
         assertThat(own.toString()).doesNotContain("lab");
-        assertThat(own.path("routes")).hasSize(2);
-        assertThat(own.path("problems").toString()).isEqualTo("[\"own\"]");
+        assertThat(own.routes()).hasSize(2);
+        assertThat(own.problems()).containsExactly("own");
     }
 }

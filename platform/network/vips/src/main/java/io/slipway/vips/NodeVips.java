@@ -1,9 +1,7 @@
 package io.slipway.vips;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.Vips;
 import io.slipway.endpoints.TaskTraffic;
-import io.slipway.json.Json;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
@@ -159,7 +157,9 @@ public final class NodeVips implements AutoCloseable {
         return mode == Mode.PROXY && !yields.getAsBoolean() ? addresses.of(vip) : vip.address();
     }
 
-    /** Sends local clients to the rules of an agent on this machine, while there is one. A proxy hides their team. */
+    /**
+     * Sends local clients to the rules of an agent on this machine, while there is one. A proxy hides their team.
+     */
     public void yieldWhile(BooleanSupplier agentIsHere) {
         yields = agentIsHere;
     }
@@ -296,7 +296,7 @@ public final class NodeVips implements AutoCloseable {
     }
 
     /** Its data path, its problems and its connections. */
-    public CompletableFuture<JsonNode> report() {
+    public CompletableFuture<Vips.Report> report() {
         return CompletableFuture.supplyAsync(
                 () -> {
                     List<String> all = new ArrayList<>(problems);
@@ -306,17 +306,12 @@ public final class NodeVips implements AutoCloseable {
                     } catch (IOException e) {
                         all.add("cannot count connections: " + e.getMessage());
                     }
-                    ObjectNode json = Json.object().put("path", mode.name().toLowerCase(Locale.ROOT));
-                    json.set("problems", Json.texts(all));
-                    return json.set(
-                            "connections",
-                            Json.array(
-                                    usage,
-                                    one -> Json.object()
-                                            .put("vip", one.vip())
-                                            .put("backend", one.backend())
-                                            .put("open", one.open())
-                                            .put("total", one.total())));
+                    return new Vips.Report(
+                            mode.name().toLowerCase(Locale.ROOT),
+                            all,
+                            usage.stream()
+                                    .map(one -> new Vips.Usage(one.vip(), one.backend(), one.open(), one.total()))
+                                    .toList());
                 },
                 worker);
     }

@@ -1,6 +1,6 @@
 package io.slipway.vips;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.client.Vips;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -11,7 +11,7 @@ import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
-import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.vips.copy.VipChanges;
 import io.slipway.vips.table.VipJson;
 import io.slipway.vips.table.VipTable;
@@ -46,11 +46,11 @@ public record VipsApi(VipChanges changes, Supplier<Optional<NodeVips>> node, Una
                     .by((api, request, path) -> api.page(request, VipJson::asDcosNet)),
             Route.of("getVipTable", "GET", TABLE, Need.VIEW, "Lists them with all backends, and labels without effect.")
                     .shows(Shows.OWN)
-                    .returns(200, "vips:[Vip] problems:[VipProblem]")
-                    .by((api, request, path) -> api.page(request, table -> VipJson.changes(VipTable.EMPTY, table))),
+                    .returns(200, Vips.Table.class)
+                    .by((api, request, path) -> api.page(request, VipJson::response)),
             Route.of("getVipConnections", "GET", NODE, Need.VIEW, "Lists this master's connections to virtual IPs.")
                     .follower(Follower.HERE)
-                    .returns(200, "path:text problems:[text] connections:[VipConnections]")
+                    .returns(200, Vips.Report.class)
                     .by((api, request, path) -> api.node
                             .get()
                             .map(VipsApi::report)
@@ -66,16 +66,16 @@ public record VipsApi(VipChanges changes, Supplier<Optional<NodeVips>> node, Una
 
     /** The page {@link #NODE}. */
     public static CompletionStage<HttpResponse> report(NodeVips node) {
-        return node.report().thenApply(report -> HttpResponse.json(200, Json.bytes(report)));
+        return node.report().thenApply(report -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(report)));
     }
 
-    private CompletionStage<HttpResponse> page(HttpRequest request, Function<VipTable, JsonNode> writer) {
+    private CompletionStage<HttpResponse> page(HttpRequest request, Function<VipTable, ?> writer) {
         Sight sight = Sight.of(request);
         return CompletableFuture.completedStage(json(changes.table()
                 .map(shown)
                 .map(table -> sight.isLimited() ? table.ofOwners(sight::sees) : table)
                 .map(writer)
-                .map(Json::bytes)));
+                .map(JsonCodec.PLAIN::bytes)));
     }
 
     private static HttpResponse json(Optional<byte[]> body) {

@@ -3,6 +3,7 @@ package io.slipway.vips;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.json.JsonCodec;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Await;
@@ -47,7 +48,7 @@ class NodeVipsTest {
     private JsonNode run(NodeVips.Mode mode, Programs programs, VipTable table) {
         try (NodeVips node = start(mode, programs)) {
             node.offer(table);
-            return node.report().join();
+            return JsonCodec.PLAIN.tree(node.report().join());
         }
     }
 
@@ -126,7 +127,7 @@ class NodeVipsTest {
             node.offer(TestTables.of("tcp", 80, well.getLocalPort(), port));
             Await.until(
                     "the problem",
-                    () -> node.report().join().path("problems").toString().contains(port + "/tcp does not answer"));
+                    () -> node.report().join().problems().toString().contains(port + "/tcp does not answer"));
             assertThat(lastRules())
                     .contains("dnat to 127.0.0.1:" + well.getLocalPort())
                     .doesNotContain(rule);
@@ -153,9 +154,8 @@ class NodeVipsTest {
             node.lookedUp(used);
         }
         try (NodeVips restarted = start(NodeVips.Mode.AUTO, working)) {
-            Await.until(
-                    "a check", () -> !restarted.report().join().path("problems").isEmpty());
-            assertThat(restarted.report().join().path("problems").toString())
+            Await.until("a check", () -> !restarted.report().join().problems().isEmpty());
+            assertThat(restarted.report().join().problems().toString())
                     .contains(used.backends().get(0).place())
                     .doesNotContain(other.backends().get(0).place());
         }

@@ -1,10 +1,10 @@
 package io.slipway.node.agent;
 
+import io.slipway.client.Images;
 import io.slipway.http.FeedFollower;
 import io.slipway.http.HttpRequest;
 import io.slipway.json.JsonCodec;
 import io.slipway.overview.images.ClusterImagesApi;
-import io.slipway.overview.images.RegistryLogins;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
@@ -56,8 +56,8 @@ final class RegistryCertificates implements FeedFollower.Copy {
     @Override
     public void accept(byte[] page) {
         Map<String, String> wanted = new HashMap<>();
-        for (RegistryLogins.ClusterRegistry registry :
-                JsonCodec.PLAIN.read(page, ClusterImagesApi.Registries.class).registries()) {
+        for (Images.Registry registry :
+                JsonCodec.PLAIN.read(page, Images.Registries.class).registries()) {
             registry.certificate()
                     .ifPresent(pem -> registry.addresses().stream()
                             .filter(address -> address.matches("[A-Za-z0-9][A-Za-z0-9.:-]*"))

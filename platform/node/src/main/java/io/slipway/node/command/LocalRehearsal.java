@@ -5,6 +5,8 @@ import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.store.BackupLocation;
 import io.slipway.cli.backup.Rehearsal;
+import io.slipway.client.Backups;
+import io.slipway.client.Node;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.mesosapi.agent.VolumeCalls;
 import io.slipway.node.master.IsolatedMaster;
@@ -14,7 +16,6 @@ import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.time.Clock;
 import io.slipway.volumes.DataVolumes;
-import io.slipway.volumes.backups.DataListing;
 import io.slipway.volumes.backups.DataNodes;
 import io.slipway.volumes.backups.DataVolume;
 import io.slipway.volumes.backups.VolumeBackups;
@@ -64,7 +65,7 @@ public final class LocalRehearsal implements Rehearsal {
                             Clock.system()));
             master.volumeBackups().workWith(machine);
             List<Volume> volumes = new ArrayList<>();
-            for (DataListing.DataRow row :
+            for (Backups.DataVolume row :
                     master.volumeBackups().list(any -> true).join().volumes()) {
                 if (!row.state().equals("removed")) {
                     volumes.add(machine.rehearse(row, folder.resolve("volume"), progress));
@@ -133,12 +134,12 @@ public final class LocalRehearsal implements Rehearsal {
                     .orElse(scheduled);
         }
 
-        Volume rehearse(DataListing.DataRow row, Path folder, Consumer<String> progress) throws IOException {
+        Volume rehearse(Backups.DataVolume row, Path folder, Consumer<String> progress) throws IOException {
             String name = row.instance()
                     .map(index -> row.name() + " (instance " + index + ", " + row.path() + ")")
                     .orElse(row.name());
             if (row.skipped() && !row.state().equals("lost")) {
-                return row.excluded()
+                return row.excluded().orElse(false)
                         ? new Volume(name, Outcome.EXEMPT, Optional.empty(), row.note())
                         : new Volume(
                                 name,

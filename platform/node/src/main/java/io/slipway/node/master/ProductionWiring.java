@@ -5,6 +5,7 @@ import io.slipway.alerts.Alerts;
 import io.slipway.alerts.state.Outbox;
 import io.slipway.alerts.state.Receiver;
 import io.slipway.backups.store.BackupLocation;
+import io.slipway.client.Backups;
 import io.slipway.http.HttpHandler;
 import io.slipway.marathonapi.PathId;
 import io.slipway.master.health.NodeHealth;
@@ -17,7 +18,6 @@ import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.loop.Blocking;
 import io.slipway.topology.network.plan.NetworkSettings;
 import io.slipway.topology.network.plan.TeamMode;
-import io.slipway.volumes.backups.DataListing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,13 +54,13 @@ record ProductionWiring(Foundation base, SharedComponents shared) {
         CompletableFuture<Boolean> local = CompletableFuture.supplyAsync(
                         () -> location.filter(ProductionWiring::isOnOwnDisk).isPresent(), Blocking.THREADS)
                 .completeOnTimeout(false, MOUNT_SECONDS, TimeUnit.SECONDS);
-        CompletableFuture<DataListing> listing = shared.volumeBackups().list(app -> true);
+        CompletableFuture<Backups.Data> listing = shared.volumeBackups().list(app -> true);
         CompletableFuture<Alerts.State> alerts = shared.alerts().state();
         CompletableFuture<List<ClusterFacts.Agent>> agents =
                 shared.master().view().thenCombine(shared.problems().nodeHealth(), ProductionWiring::agents);
         return CompletableFuture.allOf(local, listing, alerts, agents).thenApplyAsync(done -> {
             NetworkSettings network = shared.containers().settings();
-            DataListing data = listing.join();
+            Backups.Data data = listing.join();
             return new ClusterFacts(
                     masters(),
                     agents.join(),
@@ -132,7 +132,7 @@ record ProductionWiring(Foundation base, SharedComponents shared) {
                 .toList();
     }
 
-    private static Protection protection(DataListing.DataRow row, boolean scheduled) {
+    private static Protection protection(Backups.DataVolume row, boolean scheduled) {
         if (!row.state().equals("present")) {
             return Protection.OUT_OF_REACH;
         }

@@ -1,6 +1,7 @@
 package io.slipway.node.master;
 
-import io.slipway.access.secrets.SecretUser;
+import io.slipway.access.secrets.SecretUserFinder;
+import io.slipway.client.Secret;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.marathonapi.Group;
@@ -23,9 +24,11 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Finds the apps, pods and jobs that use secrets, on the leader. */
-record SecretUsers(Scheduler scheduler, Jobs jobs) implements SecretUser.Finder {
+record SecretUsers(Scheduler scheduler, Jobs jobs) implements SecretUserFinder {
 
-    /** The secrets or folders below its id that a service reads while it runs and cannot do without, with commas. */
+    /**
+     * The secrets or folders below its id that a service reads while it runs and cannot do without, with commas.
+     */
     private static final Label NEEDS = Labels.named("SLIPWAY_NEEDS_SECRETS");
 
     /** Marks a service that notices new values of the secrets below its id, so it has no instances to restart. */
@@ -33,13 +36,13 @@ record SecretUsers(Scheduler scheduler, Jobs jobs) implements SecretUser.Finder 
 
     /** Completes on no event loop, because it searches all definitions. */
     @Override
-    public CompletableFuture<Map<String, List<SecretUser>>> find(NavigableMap<String, Instant> secrets) {
+    public CompletableFuture<Map<String, List<Secret.User>>> find(NavigableMap<String, Instant> secrets) {
         return jobs.read().thenApplyAsync(state -> {
             Group root =
                     scheduler.groups().orElseThrow(() -> new NotLeadingException("the scheduler has not taken over"));
             SchedulerSnapshot snapshot = scheduler.snapshot();
-            Map<String, List<SecretUser>> users = new HashMap<>();
-            BiConsumer<String, SecretUser> add = (path, user) ->
+            Map<String, List<Secret.User>> users = new HashMap<>();
+            BiConsumer<String, Secret.User> add = (path, user) ->
                     users.computeIfAbsent(path, _ -> new ArrayList<>()).add(user);
             root.allRunSpecs().forEach(spec -> uses(spec, snapshot, secrets).forEach(add));
             for (JobEntry entry : state.jobs().values()) {
@@ -47,17 +50,17 @@ record SecretUsers(Scheduler scheduler, Jobs jobs) implements SecretUser.Finder 
                         .map(SecretUsers::path)
                         .distinct()
                         .forEach(path -> add.accept(
-                                path, new SecretUser("job", entry.job().id(), true, 0, 0)));
+                                path, new Secret.User("job", entry.job().id(), true, 0, 0)));
             }
             return users;
         });
     }
 
-    private static Map<String, SecretUser> uses(
+    private static Map<String, Secret.User> uses(
             RunSpec spec, SchedulerSnapshot snapshot, NavigableMap<String, Instant> secrets) {
         String kind = spec instanceof PodDefinition ? "pod" : "app";
         String id = spec.id().toString();
-        Map<String, SecretUser> uses = new HashMap<>();
+        Map<String, Secret.User> uses = new HashMap<>();
         List<String> needed = Stream.of(NEEDS.in(spec.labels()).split(","))
                 .map(name -> path(id) + "/" + name.strip() + "/")
                 .toList();
@@ -66,7 +69,7 @@ record SecretUsers(Scheduler scheduler, Jobs jobs) implements SecretUser.Finder 
         for (String own : secrets.subMap(path(id) + "/", path(id) + "0").keySet()) {
             boolean required = needed.stream().anyMatch((own + "/")::startsWith);
             if (required || spec.labels().containsKey("DCOS_PACKAGE_NAME")) {
-                uses.put(own, new SecretUser(kind, id, required, restartable, 0));
+                uses.put(own, new Secret.User(kind, id, required, restartable, 0));
             }
         }
         List<Instance> instances = snapshot.instances().getOrDefault(spec.id(), List.of()).stream()
@@ -86,7 +89,7 @@ record SecretUsers(Scheduler scheduler, Jobs jobs) implements SecretUser.Finder 
                     if (changed != null) {
                         uses.put(
                                 path,
-                                new SecretUser(kind, id, true, spec.instances(), launchedBefore(changed, instances)));
+                                new Secret.User(kind, id, true, spec.instances(), launchedBefore(changed, instances)));
                     }
                 });
         return uses;

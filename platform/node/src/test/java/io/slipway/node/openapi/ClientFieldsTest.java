@@ -2,8 +2,6 @@ package io.slipway.node.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.slipway.json.Json;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,48 +15,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The Java client reads fields by their names, and a wrong name would give an empty text or 0. */
+/** Commands read definitions, and the objects of Marathon and Metronome, by the names of their fields. */
 class ClientFieldsTest {
     private static final String CATALOGUE =
             "platform/api/marathon-api/src/main/resources/io/slipway/marathonapi/catalogue/fields.txt";
     private static final Pattern LOOK_UP = Pattern.compile("\\.(?:get|at)\\(((?:\"\\w+\"(?:, )?)+)\\)");
-
-    @ParameterizedTest
-    @CsvSource({
-        "Accounts, auth users tokens trusts sso audit",
-        "Alerts, alerts",
-        "Backups, backups volume-backups",
-        "Capacity, capacity",
-        "History, history",
-        "JoinToken JoinTokens Machine, join-tokens machines revoked-agents",
-        "LogFormat, format",
-        "Logs, logs",
-        "Master Masters, masters format",
-        "Policies PolicyReport, policies",
-        "ProblemReport, problems",
-        "Release ReleasePlan Releases, releases",
-        "Secret Secrets, secret",
-        "Team Teams, teams",
-        "Vips, vips",
-        "Volumes, volumes"
-    })
-    void readsOnlyFieldsThatTheRoutesHave(String classes, String tags) throws IOException {
-        JsonNode api = Json.parse(Files.readAllBytes(Checkout.path(OpenApi.FILE)));
-        Set<String> known = new HashSet<>();
-        api.path("paths")
-                .valueStream()
-                .flatMap(JsonNode::valueStream)
-                .filter(operation -> List.of(tags.split(" "))
-                        .contains(operation.at("/tags/0").asText()))
-                .forEach(operation -> collect(api, operation.path("responses"), known));
-        Set<String> read = new TreeSet<>();
-        for (String name : classes.split(" ")) {
-            read.addAll(
-                    lookUps(Checkout.path("platform/api/client/src/main/java/io/slipway/client/" + name + ".java")));
-        }
-
-        assertThat(read).isNotEmpty().filteredOn(name -> !known.contains(name)).isEmpty();
-    }
 
     /** The other commands also talk to packages, whose APIs have no description. */
     @ParameterizedTest
@@ -100,13 +61,5 @@ class ClientFieldsTest {
                 .results()
                 .flatMap(found -> Stream.of(found.group(1).replace("\"", "").split(", ")))
                 .toList();
-    }
-
-    private static void collect(JsonNode api, JsonNode part, Set<String> names) {
-        part.path("properties").fieldNames().forEachRemaining(names::add);
-        if (part.has("$ref") && names.add(part.get("$ref").asText())) {
-            collect(api, api.at(part.get("$ref").asText().substring(1)), names);
-        }
-        part.forEach(inner -> collect(api, inner, names));
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.access.policy.Permit;
+import io.slipway.client.json.OmitEmpty;
 import io.slipway.http.paths.Body;
 import io.slipway.http.paths.Tree;
 import io.slipway.jobs.definition.RunRequest;
@@ -42,7 +43,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the schemas of OpenAPI from records, from the catalogue of fields, and from {@code trees.txt}. Used once. */
+/**
+ * Makes the schemas of OpenAPI from records, from the catalogue of fields, and from {@code trees.txt}. Used once.
+ */
 final class Schemas {
     static final String PREFIX = "#/components/schemas/";
 
@@ -73,12 +76,18 @@ final class Schemas {
     private final Map<String, ObjectNode> named = new TreeMap<>();
     private final Map<String, Object> sources = new HashMap<>();
     private final Map<String, String[]> trees = new HashMap<>();
+    private final Map<String, String> released = new HashMap<>();
 
     Schemas() throws IOException {
         for (String line : Files.readAllLines(Checkout.path("platform/node/src/test/resources/trees.txt"))) {
             if (!line.isEmpty() && !line.startsWith("#")) {
                 String[] cells = line.split(" \\| ");
                 trees.put(cells[0], cells);
+            }
+        }
+        for (String line : Files.readAllLines(Checkout.path("platform/node/src/test/resources/schema-names.txt"))) {
+            if (!line.startsWith("#")) {
+                released.put(line.split(" ")[0], line.split(" ")[1]);
             }
         }
     }
@@ -150,7 +159,9 @@ final class Schemas {
         return trees.containsKey(name) ? withFields(schema, trees.get(name)[2]) : schema;
     }
 
-    /** Defaults are only described: a generated client would send them, and so overwrite values in a partial change. */
+    /**
+     * Defaults are only described: a generated client would send them, and so overwrite values in a partial change.
+     */
     private ObjectNode of(Field field) {
         ObjectNode schema = of(field.shape());
         return schema.has("$ref")
@@ -182,8 +193,10 @@ final class Schemas {
         String outer = record.getEnclosingClass() == null
                 ? ""
                 : record.getEnclosingClass().getSimpleName().replaceFirst("(Api|Routes)$", "");
-        String name =
-                (record.getSimpleName().startsWith(outer.replaceFirst("s$", "")) ? "" : outer) + record.getSimpleName();
+        String name = released.getOrDefault(
+                record.getName().replaceFirst("^io.slipway.client.", "").replace('$', '.'),
+                (record.getSimpleName().startsWith(outer.replaceFirst("s$", "")) ? "" : outer)
+                        + record.getSimpleName());
         return reference(name, record, () -> {
             ObjectNode schema = type("object");
             RecordFields.of(record).forEach((field, component) -> {
@@ -216,6 +229,8 @@ final class Schemas {
                 || type == Map.class
                 || component.getDeclaringRecord() == RunRequest.class;
         return type != Optional.class
+                && !component.getAccessor().isAnnotationPresent(OmitEmpty.class)
+                && !component.getDeclaringRecord().isAnnotationPresent(OmitEmpty.class)
                 && !component.getAnnotatedType().isAnnotationPresent(Nullable.class)
                 && !(request && hasDefault);
     }
@@ -237,7 +252,9 @@ final class Schemas {
             return of("whole").put("format", "int64");
         } else if (Number.class.isAssignableFrom(boxed)) {
             return of(boxed == Integer.class ? "whole" : "number");
-        } else if (boxed == Boolean.class || JsonNode.class.isAssignableFrom(boxed)) {
+        } else if (boxed == Boolean.class
+                || JsonNode.class.isAssignableFrom(boxed)
+                || boxed == io.slipway.client.json.Json.class) {
             return of(boxed == Boolean.class ? "flag" : "object");
         }
         assertThat(boxed).as("a type in the body of a route").isRecord();

@@ -94,8 +94,7 @@ class ProductionTest {
                         "shop/ci",
                         admin.accounts()
                                 .newToken("first", "1s", Optional.of("ann"))
-                                .get("token")
-                                .text(""));
+                                .token());
         SlipwayClient ann = new SlipwayClient(cluster.as("ann"));
         BooleanSupplier listed = () ->
                 ann.problems().problems().stream().anyMatch(one -> one.id().equals("token-expiring:/shop/ci"));
@@ -106,8 +105,7 @@ class ProductionTest {
                         "shop/ci",
                         admin.accounts()
                                 .newToken("second", "90d", Optional.of("ann"))
-                                .get("token")
-                                .text(""));
+                                .token());
         Await.until("its end", () -> !listed.getAsBoolean());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
+import io.slipway.testing.GeneratedFile;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.PreviousRelease;
@@ -11,13 +12,12 @@ import io.slipway.testing.SlowTest;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
-import japicmp.config.Options;
-import japicmp.filter.JavadocLikeBehaviorFilter;
 import japicmp.filter.JavadocLikePackageFilter;
 import japicmp.model.AccessModifier;
+import japicmp.model.JApiBehavior;
 import japicmp.model.JApiClass;
-import japicmp.output.OutputFilter;
-import japicmp.output.stdout.StdoutOutputGenerator;
+import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiConstructor;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,16 +26,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs that were written for the Java client of the last release still link and compile, as japicmp judges it. */
+/** Programs for the Java client of the last release still link and compile, apart from the listed breaks. */
 @Needs(Need.HISTORY)
 @SlowTest
 class ClientCompatibilityTest {
     private static final Path LIBRARIES = Checkout.path("distribution/target/slipway/lib");
+
+    private static final String BREAKS = "platform/api/client/breaks.txt";
+    private static final String HEADING =
+            "# Removed or changed since the last release. The changelog must give the step to take for each.\n";
 
     @TempDir
     Path folder;
@@ -45,31 +52,40 @@ class ClientCompatibilityTest {
         String commit = PreviousRelease.LAST.commit();
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getFilters().getIncludes().add(new JavadocLikePackageFilter("io.slipway.client", false));
+        options.setAccessModifier(AccessModifier.PROTECTED);
         options.getClassPathEntries().addAll(find(LIBRARIES, ".*\\.jar"));
-        // The changelog names each with the step to take.
-        Stream.of(
-                        "ReleasePlan$CodedWarning#ofOlderMasters(java.lang.String)",
-                        "ReleasePolicy#strict()",
-                        "Volumes$Listing#hasNames()",
-                        "Releases#checkJobs(java.util.List,io.slipway.client.ReleasePolicy,java.util.function.BooleanSupplier)")
-                .forEach(method -> options.getFilters()
-                        .getExcludes()
-                        .add(new JavadocLikeBehaviorFilter("io.slipway.client." + method)));
+
         File present = new File(find(LIBRARIES, ".*/slipway-client-[^/]*\\.jar").get(0));
 
         List<JApiClass> classes = new JarArchiveComparator(options)
                 .compare(new JApiCmpArchive(clientOf(commit), commit), new JApiCmpArchive(present, "present"));
 
         assertThat(classes).filteredOn(type -> type.getOldClass().isPresent()).hasSizeGreaterThan(20);
-        List<JApiClass> broken = new ArrayList<>(classes);
-        Options visible = Options.newDefault();
-        visible.setAccessModifier(AccessModifier.PROTECTED);
-        visible.setOutputOnlyModifications(true);
-        new OutputFilter(visible).filter(broken);
-        broken.removeIf(type -> type.isBinaryCompatible() && type.isSourceCompatible());
-        assertThat(broken)
-                .withFailMessage(() -> new StdoutOutputGenerator(visible, broken).generate())
-                .isEmpty();
+        Set<String> broken = new TreeSet<>();
+        for (JApiClass type : classes) {
+            String name = type.getFullyQualifiedName()
+                    .replace("io.slipway.client.", "")
+                    .replace('$', '.');
+            Stream.<JApiBehavior>concat(type.getConstructors().stream(), type.getMethods().stream())
+                    .filter(ClientCompatibilityTest::breaks)
+                    .forEach(member -> broken.add(name
+                            + (member instanceof JApiConstructor ? "" : "#" + member.getName())
+                            + member.getParameters().stream()
+                                    .map(one -> one.getType().replaceFirst(".*[.$]", ""))
+                                    .collect(Collectors.joining(", ", "(", ")"))));
+            type.getFields().stream()
+                    .filter(ClientCompatibilityTest::breaks)
+                    .forEach(field -> broken.add(name + "#" + field.getName()));
+            if (type.getCompatibilityChanges().stream()
+                    .anyMatch(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())) {
+                broken.add(name);
+            }
+        }
+        GeneratedFile.check(BREAKS, HEADING + String.join("\n", broken) + "\n");
+    }
+
+    private static boolean breaks(JApiCompatibility member) {
+        return !member.isBinaryCompatible() || !member.isSourceCompatible();
     }
 
     /** Compiles the client of a commit, with the classes of that commit that it uses. */

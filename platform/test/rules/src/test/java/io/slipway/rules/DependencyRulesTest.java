@@ -39,7 +39,8 @@ import org.junit.jupiter.api.Test;
 class DependencyRulesTest {
     private static final String API = "json mesosapi marathonapi cosmosapi";
     private static final String SERVICE_SDK = "universe.discovery client http runtime";
-    private static final String FRAMEWORK_SDK = "universe.framework framework placement http runtime resources " + API;
+    private static final String FRAMEWORK_SDK =
+            "client universe.framework framework placement http runtime resources " + API;
 
     /** {@code runtime}, and the programs that run without it on their class path. */
     private static final String WITH_OWN_TIME =
@@ -68,8 +69,8 @@ class DependencyRulesTest {
             may("framework", "http json runtime mesosapi"),
             may("mesoswire", "json http"),
             may("events", "json http runtime"),
-            may("membership", "json http replication runtime"),
-            may("admission", "json membership certificates http replication runtime"),
+            may("membership", "client json http replication runtime"),
+            may("admission", "client json membership certificates http replication runtime"),
             may("jobs", "placement framework replication http runtime resources json mesosapi marathonapi"),
             may("allocator", "resources"),
             may("master", "mesoswire allocator replication http runtime resources " + API),
@@ -79,31 +80,33 @@ class DependencyRulesTest {
             may(
                     "scheduler",
                     "definitions client endpoints placement framework replication http runtime resources " + API),
-            may("agent", "mesoswire artifacts http runtime resources " + API),
-            may("packages", "artifacts replication http runtime resources " + API),
-            may("access", "events mesoswire replication http runtime resources " + API),
-            may("routing", "endpoints http runtime " + API),
+            may("agent", "client mesoswire artifacts http runtime resources " + API),
+            may("packages", "client artifacts replication http runtime resources " + API),
+            may("access", "client events mesoswire replication http runtime resources " + API),
+            may("routing", "client endpoints http runtime " + API),
             may("dns", "http runtime json"),
-            may("vips", "endpoints http runtime json marathonapi"),
+            may("vips", "client endpoints http runtime json marathonapi"),
             may("services", "endpoints membership replication http runtime " + API),
-            may("autoscale", "endpoints membership replication http runtime json marathonapi"),
-            may("overview", "master scheduler jobs placement events replication http runtime resources " + API),
-            may("volumes", "access allocator master scheduler placement replication http runtime resources " + API),
+            may("autoscale", "client endpoints membership replication http runtime json marathonapi"),
+            may("overview", "client master scheduler jobs placement events replication http runtime resources " + API),
+            may(
+                    "volumes",
+                    "client access allocator master scheduler placement replication http runtime resources " + API),
             may(
                     "topology",
-                    "dns vips routing master scheduler membership endpoints replication mesosapi marathonapi resources json http runtime"),
-            may("output", "master agent mesosapi mesoswire replication json http runtime"),
+                    "client dns vips routing master scheduler membership endpoints replication mesosapi marathonapi resources json http runtime"),
+            may("output", "client master agent mesosapi mesoswire replication json http runtime"),
             may("probes", "frontdoor scheduler endpoints mesosapi json http runtime"),
             may(
                     "frontdoor",
-                    "output master access routing ui membership replication mesosapi marathonapi json http runtime"),
+                    "client output master access routing ui membership replication mesosapi marathonapi json http runtime"),
             may(
                     "problems",
-                    "json http runtime replication overview master scheduler jobs endpoints mesosapi marathonapi resources"),
-            may("alerts", "json http runtime replication membership"),
-            may("folders", "access master scheduler jobs membership replication http runtime resources " + API),
-            may("history", "json http runtime master scheduler endpoints mesosapi marathonapi resources"),
-            may("backups", "json http runtime replication membership jobs"),
+                    "client json http runtime replication overview master scheduler jobs endpoints mesosapi marathonapi resources"),
+            may("alerts", "client json http runtime replication membership"),
+            may("folders", "client access master scheduler jobs membership replication http runtime resources " + API),
+            may("history", "client json http runtime master scheduler endpoints mesosapi marathonapi resources"),
+            may("backups", "client json http runtime replication membership jobs"),
             may("ui", "http runtime"),
             may("manual", "http runtime"),
             may("universe.discovery", "client http runtime"),

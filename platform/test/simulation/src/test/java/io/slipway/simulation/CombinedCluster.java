@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.autoscale.measure.Sources;
+import io.slipway.client.Capacity;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -22,7 +23,6 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.launch.TaskFactory;
-import io.slipway.scheduler.moves.Moves;
 import io.slipway.simulation.log.Flaw;
 import java.time.Duration;
 import java.time.Instant;
@@ -182,7 +182,7 @@ final class CombinedCluster {
                 .toList();
     }
 
-    Moves.SpreadReport spread(String path, boolean rebalance) {
+    Capacity.Spread spread(String path, boolean rebalance) {
         world.until("a master leads", () -> leader().isPresent(), Duration.ofMinutes(1));
         return ask(leader -> leader.node()
                         .master()

@@ -2,8 +2,8 @@ package io.slipway.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.client.Capacity.AppSpread;
 import io.slipway.resources.Attributes;
-import io.slipway.scheduler.moves.AppSpread;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

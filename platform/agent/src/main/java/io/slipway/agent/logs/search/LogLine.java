@@ -1,7 +1,9 @@
 package io.slipway.agent.logs.search;
 
+import io.slipway.client.Logs;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Optional;
 
 /**
  * A line in an answer.
@@ -26,4 +28,9 @@ public record LogLine(
             .thenComparing(LogLine::task)
             .thenComparing(LogLine::stream, Comparator.reverseOrder())
             .thenComparingLong(LogLine::position);
+
+    /** Returns it as the masters' API shows it. */
+    public Logs.Line response() {
+        return new Logs.Line(Optional.of(time), task, node, stream, position, text, approximate, continued, unfinished);
+    }
 }

@@ -1,5 +1,6 @@
 package io.slipway.agent.logs.search;
 
+import io.slipway.client.Logs;
 import io.slipway.mesosapi.TaskOwner;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,7 +19,7 @@ public record LogQuery(
         Optional<Instant> until,
         LineFilter filter,
         int limit,
-        Optional<LogResult.Cursor> cursor) {
+        Optional<Logs.AgentCursor> cursor) {
     /** The highest limit. */
     public static final int LINES_MAX = 10_000;
 
@@ -79,7 +80,7 @@ public record LogQuery(
     }
 
     /** Asks for the next lines. */
-    public LogQuery after(LogResult.Cursor position, int lines) {
+    public LogQuery after(Logs.AgentCursor position, int lines) {
         return new LogQuery(tasks, stream, since, until, filter, lines, Optional.of(position));
     }
 }

@@ -6,6 +6,7 @@ import io.slipway.agent.logs.StreamIndex;
 import io.slipway.agent.logs.StreamReader;
 import io.slipway.agent.logs.TaskOutput;
 import io.slipway.agent.logs.TaskOutputs;
+import io.slipway.client.Logs;
 import io.slipway.mesosapi.TaskOwner;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,7 +36,7 @@ public final class LogSearch {
     private final BooleanSupplier late;
     private final NewestLines newest;
     private final List<LogLine> following = new ArrayList<>();
-    private final List<LogResult.Gap> gaps = new ArrayList<>();
+    private final List<Logs.Gap> gaps = new ArrayList<>();
     private final Map<String, Long> positions = new HashMap<>();
     private boolean behind;
     private long characters;
@@ -81,7 +82,7 @@ public final class LogSearch {
                 unreadable(source.output, source.stream, e);
             }
         }
-        LogResult.Cursor cursor = new LogResult.Cursor(now, positions);
+        Logs.AgentCursor cursor = new Logs.AgentCursor(now, positions);
         if (query.cursor().isPresent()) {
             following.sort(LogLine.ORDER);
             return new LogResult(following, behind, tasks.size(), gaps, cursor);
@@ -118,7 +119,7 @@ public final class LogSearch {
         return sources;
     }
 
-    private static boolean hasNews(Source source, LogResult.Cursor cursor) {
+    private static boolean hasNews(Source source, Logs.AgentCursor cursor) {
         Long known = cursor.positions().get(source.key());
         return known != null
                 ? source.ended || known != source.last.end()
@@ -164,7 +165,7 @@ public final class LogSearch {
     }
 
     /** @param share of the lines, so that a busy stream does not hide the others */
-    private void follow(Source source, StreamReader reader, LogResult.Cursor cursor, int share) throws IOException {
+    private void follow(Source source, StreamReader reader, Logs.AgentCursor cursor, int share) throws IOException {
         Long known = positions.get(source.key());
         long position =
                 known == null ? reader.positionAt(cursor.time().minus(CLOCK_ERROR)) : Math.min(known, reader.end());
@@ -218,12 +219,12 @@ public final class LogSearch {
 
     private void gap(String cause, String message, Instant until) {
         if (wants(until)) {
-            gaps.add(new LogResult.Gap(node, cause, message, Optional.of(until)));
+            gaps.add(new Logs.Gap(node, cause, message, Optional.of(until)));
         }
     }
 
     private void unreadable(TaskOutput output, StreamIndex stream, IOException e) {
-        gaps.add(new LogResult.Gap(
+        gaps.add(new Logs.Gap(
                 node,
                 "unreadable",
                 stream.name() + " of " + output.task() + " cannot be read: " + e,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.agent.logs.OutputFixture;
+import io.slipway.client.Logs;
 import io.slipway.mesosapi.TaskOwner;
 import io.slipway.testing.Commands;
 import java.io.IOException;
@@ -169,7 +170,7 @@ class LogSearchTest {
         node.restartAgent();
         assertThat(shown(grep(""))).containsExactly("3 b", "4 c", "5 d");
         assertThat(grep("").unsearched())
-                .extracting(LogResult.Gap::message)
+                .extracting(Logs.Gap::message)
                 .containsExactly(
                         "stdout of " + WEB + " up to " + start.plusSeconds(2) + " has been rotated away or deleted",
                         "sandboxes of ended tasks, with lines up to " + start.plusSeconds(1) + ", have been deleted");
@@ -184,7 +185,7 @@ class LogSearchTest {
         LogResult result = new LogSearch(query("needle", 5), "node", () -> windows.incrementAndGet() > 1)
                 .run(node.outputs(), Optional.empty(), start);
         assertThat(result.lines()).isEmpty();
-        assertThat(result.unsearched()).extracting(LogResult.Gap::cause).containsExactly("time-limit");
+        assertThat(result.unsearched()).extracting(Logs.Gap::cause).containsExactly("time-limit");
     }
 
     @Test
@@ -278,6 +279,6 @@ class LogSearchTest {
                 .extracting(LogLine::text)
                 .containsExactly("shop_web", "shop_back_db", "shop.migrate");
         node.deleteSandbox(SECOND);
-        assertThat(run(group).unsearched()).extracting(LogResult.Gap::cause).containsExactly("deleted");
+        assertThat(run(group).unsearched()).extracting(Logs.Gap::cause).containsExactly("deleted");
     }
 }

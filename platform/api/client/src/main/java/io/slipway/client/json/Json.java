@@ -1,5 +1,7 @@
 package io.slipway.client.json;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,6 +62,16 @@ public final class Json {
 
     public static Json array(List<Json> items) {
         return new Json(List.copyOf(items));
+    }
+
+    /** An array of records. */
+    public static Json records(List<? extends JsonRecord> items) {
+        return RecordMapper.write(items);
+    }
+
+    /** An object of numbers. */
+    public static Json numbers(Map<String, ? extends Number> fields) {
+        return RecordMapper.write(fields);
     }
 
     /** An array of strings. */
@@ -169,6 +181,28 @@ public final class Json {
     /** The value of a boolean, or {@code otherwise}. */
     public boolean flag(boolean otherwise) {
         return flag().orElse(otherwise);
+    }
+
+    /**
+     * Reads an object as a record of the API.
+     *
+     * @throws JsonException if a field is missing, or has another type
+     */
+    public <T extends Record> T as(Class<T> type) {
+        return type.cast(Objects.requireNonNull(RecordMapper.read(this, type, "")));
+    }
+
+    /** Databind writes a tree in a server's record as this value. */
+    @JsonValue
+    @Nullable
+    Object value() {
+        return value == Literal.NULL ? null : value;
+    }
+
+    /** Databind reads a tree in a server's record with this. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Json ofValue(Object value) {
+        return RecordMapper.write(value);
     }
 
     public boolean isMissing() {

@@ -4,7 +4,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Alerts;
-import io.slipway.client.json.Json;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,16 +41,18 @@ final class AlertAdd extends ApiCommand {
 
     @Override
     protected void run() {
-        Json fields = options.fields(context());
-        if (fields.get("url").isMissing()) {
-            fields = fields.with(
-                    "url",
-                    context()
-                            .typed("URL of " + name)
-                            .orElseThrow(() -> CommandException.usage(
-                                    "give the receiver's URL with --to or --to-file; --url names the cluster")));
-        }
-        Alerts.Receiver added = client().alerts().add(name, type == null ? fields : fields.with("type", type));
+        Alerts.Receiver added = client().alerts()
+                .add(
+                        name,
+                        options.fields(
+                                context(),
+                                Optional.ofNullable(type),
+                                () -> Optional.of(
+                                        context()
+                                                .typed("URL of " + name)
+                                                .orElseThrow(
+                                                        () -> CommandException.usage(
+                                                                "give the receiver's URL with --to or --to-file; --url names the cluster")))));
         if (json()) {
             terminal().json(added.json());
         } else {

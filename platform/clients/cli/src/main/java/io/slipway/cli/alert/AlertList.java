@@ -44,11 +44,11 @@ final class AlertList extends ApiCommand {
             table.row(
                     one.name(),
                     one.type(),
-                    one.json().get("server").text("-"),
-                    one.json().get("state").text(""),
+                    one.server().orElse("-"),
+                    one.state(),
                     Format.number(one.waiting()),
                     one.gets());
-            one.failure().ifPresent(table::detail);
+            one.failure().map(Alerts.Failure::reason).ifPresent(table::detail);
         }
         table.print(terminal());
     }
@@ -60,8 +60,8 @@ final class AlertList extends ApiCommand {
                 one.covers(),
                 Format.number(one.problems().size()),
                 Format.duration(Duration.between(now(), one.until())),
-                one.json().get("by").text(""),
-                one.json().get("reason").text("")));
+                one.by(),
+                one.reason()));
         table.print(terminal());
     }
 }

@@ -4,10 +4,10 @@ import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Alerts;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -63,13 +63,13 @@ final class AlertSilence extends ApiCommand {
         Alerts.Silence set = client().alerts()
                 .silence(
                         Ids.secure().hex(4),
-                        Json.object()
-                                .with("problem", problem)
-                                .with("path", path)
-                                .with("kind", kind)
-                                .with("subject", subject)
-                                .with("seconds", time.toSeconds())
-                                .with("reason", reason));
+                        new Alerts.SilenceRequest(
+                                Optional.of(problem),
+                                Optional.of(kind),
+                                Optional.of(subject),
+                                Optional.of(path),
+                                time.toSeconds(),
+                                Optional.of(reason)));
         if (json()) {
             terminal().json(set.json());
         } else {

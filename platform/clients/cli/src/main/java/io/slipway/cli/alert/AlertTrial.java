@@ -56,12 +56,13 @@ final class AlertTrial extends ApiCommand {
         }
     }
 
-    /** The cluster shows a server only to those who manage its receiver. Who manages none is told so by the test. */
+    /**
+     * The cluster shows a server only to those who manage its receiver. Who manages none is told so by the test.
+     */
     private List<String> managed() {
         List<Alerts.Receiver> all = client().alerts().list().receivers();
-        List<Alerts.Receiver> own = all.stream()
-                .filter(one -> one.json().get("server").text().isPresent())
-                .toList();
+        List<Alerts.Receiver> own =
+                all.stream().filter(one -> one.server().isPresent()).toList();
         return (own.isEmpty() ? all : own).stream().map(Alerts.Receiver::name).toList();
     }
 

@@ -4,7 +4,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Alerts;
-import io.slipway.client.json.Json;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -34,8 +34,8 @@ final class AlertUpdate extends ApiCommand {
 
     @Override
     protected void run() {
-        Json fields = options.fields(context());
-        if (fields.fields().isEmpty()) {
+        Alerts.ReceiverChange fields = options.fields(context(), Optional.empty(), Optional::empty);
+        if (fields.json().fields().isEmpty()) {
             throw CommandException.usage("nothing to change; give an option such as --to-file or --team");
         }
         Alerts.Receiver changed = client().alerts().update(name, fields);

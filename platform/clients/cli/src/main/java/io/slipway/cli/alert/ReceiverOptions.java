@@ -3,17 +3,16 @@ package io.slipway.cli.alert;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Alerts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -67,7 +66,7 @@ final class ReceiverOptions {
     private @Nullable Duration every;
 
     /** The fields for the options that were given. */
-    Json fields(Context context) {
+    Alerts.ReceiverChange fields(Context context, Optional<String> type, Supplier<Optional<String>> otherUrl) {
         if (to != null && toFile != null) {
             throw CommandException.usage("--to and --to-file cannot be used together");
         }
@@ -75,24 +74,27 @@ final class ReceiverOptions {
         if (all && selects) {
             throw CommandException.usage("--all cannot be used with --team or --fallback");
         }
-        Map<String, Json> fields = new LinkedHashMap<>();
-        Optional.ofNullable(to).ifPresent(url -> fields.put("url", Json.of(url)));
-        Optional.ofNullable(toFile).ifPresent(file -> fields.put("url", read(context, file)));
-        Optional.ofNullable(bearerFile).ifPresent(file -> fields.put("token", read(context, file)));
-        Optional.ofNullable(caFile).ifPresent(file -> fields.put("ca", read(context, file)));
-        Optional.ofNullable(severity).ifPresent(level -> fields.put("severity", Json.of(level)));
-        Optional.ofNullable(every).ifPresent(time -> fields.put("everySeconds", Json.of(time.toSeconds())));
-        if (all || selects) {
-            fields.put("teams", Json.texts(teams));
-            fields.put("fallback", Json.of(fallback));
-        }
-        return Json.object(fields);
+        Optional<String> url = Optional.ofNullable(to).or(() -> read(context, toFile));
+        Optional<String> token = read(context, bearerFile);
+        Optional<String> ca = read(context, caFile);
+        return new Alerts.ReceiverChange(
+                type,
+                url.or(otherUrl),
+                token,
+                ca,
+                Optional.of(teams).filter(_ -> all || selects),
+                Optional.of(fallback).filter(_ -> all || selects),
+                Optional.ofNullable(severity),
+                Optional.ofNullable(every).map(Duration::toSeconds));
     }
 
-    private static Json read(Context context, Path file) {
+    private static Optional<String> read(Context context, @Nullable Path file) {
+        if (file == null) {
+            return Optional.empty();
+        }
         try {
             byte[] bytes = file.toString().equals("-") ? context.in().readAllBytes() : Files.readAllBytes(file);
-            return Json.of(new String(bytes, StandardCharsets.UTF_8).strip());
+            return Optional.of(new String(bytes, StandardCharsets.UTF_8).strip());
         } catch (IOException e) {
             throw CommandException.usage(
                     Files.exists(file) ? "cannot read " + file + ": " + e : "there is no file " + file);

@@ -5,12 +5,14 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.App;
+import io.slipway.client.Autoscaling;
 import io.slipway.client.Change;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.Apps;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -110,45 +112,44 @@ public final class AppAutoscale extends ApiCommand {
     }
 
     private void list() {
-        List<Json> apps = client().apps().autoscaled();
+        List<Autoscaling> apps = client().apps().autoscaled();
         if (json()) {
-            terminal().json(Json.array(apps));
+            terminal().json(Json.records(apps));
         } else if (apps.isEmpty()) {
             terminal().line("No app is autoscaled. See 'slipway app autoscale --help'.");
         } else {
             Table table = new Table("APP", "INSTANCES", "RANGE", "RULE", "REASON");
-            for (Json app : apps) {
+            for (Autoscaling app : apps) {
                 table.row(
-                        app.get("id").text(""),
-                        Format.number(app.get("instances").number(0)),
-                        range(app.get("autoscale")),
-                        app.at("decision", "rule").text("-"),
-                        reason(app.get("decision")));
+                        app.id(),
+                        Format.number(app.instances()),
+                        range(app.autoscale()),
+                        app.decision().map(Autoscaling.Decision::rule).orElse("-"),
+                        reason(app.decision()));
             }
             table.print(terminal());
         }
     }
 
-    private static String reason(Json decision) {
-        return EscapedText.line(decision.get("reason").text("none yet"));
+    private static String reason(Optional<Autoscaling.Decision> decision) {
+        return EscapedText.line(decision.map(Autoscaling.Decision::reason).orElse("none yet"));
     }
 
     private void show(App found) {
         String app = found.id();
-        Json status = client().apps().autoscaled().stream()
-                .filter(one -> one.get("id").text("").equals(app))
+        Autoscaling status = client().apps().autoscaled().stream()
+                .filter(one -> one.id().equals(app))
                 .findFirst()
                 .orElseThrow(() ->
                         new CommandException(Apps.noun(found) + " " + app + " is not autoscaled. Start with 'slipway "
                                 + Apps.noun(found) + " autoscale " + app + " --max 10 --cpu 70'."));
         if (json()) {
-            terminal().json(status);
+            terminal().json(status.json());
             return;
         }
-        Json policy = status.get("autoscale");
+        Json policy = status.autoscale();
         terminal()
-                .line(app + ": " + Format.count(status.get("instances").number(0), "instance") + ", autoscaled from "
-                        + range(policy));
+                .line(app + ": " + Format.count(status.instances(), "instance") + ", autoscaled from " + range(policy));
         for (Json period : policy.get("schedule").items()) {
             terminal()
                     .line("Schedule: at least " + period.get("min").number(0) + " on "
@@ -157,15 +158,15 @@ public final class AppAutoscale extends ApiCommand {
                             + period.get("to").text("") + " "
                             + period.get("timezone").text(""));
         }
-        terminal().line("Last decision: " + reason(status.get("decision")));
-        List<Json> changes = status.get("changes").items();
+        terminal().line("Last decision: " + reason(status.decision()));
+        List<Autoscaling.Scaling> changes = status.changes();
         if (!changes.isEmpty()) {
             Table table = new Table("CHANGED", "FROM", "TO", "REASON");
             changes.forEach(change -> table.row(
-                    change.get("at").text(""),
-                    Format.number(change.get("from").number(0)),
-                    Format.number(change.get("to").number(0)),
-                    reason(change)));
+                    change.at(),
+                    Format.number(change.from()),
+                    Format.number(change.to()),
+                    EscapedText.line(change.reason())));
             terminal().line("");
             table.print(terminal());
         }

@@ -8,6 +8,7 @@ import io.slipway.cli.terminal.Table;
 import io.slipway.client.Capacity;
 import io.slipway.deploy.watch.Poller;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -99,15 +100,17 @@ public final class AppRebalance extends ApiCommand {
             terminal().line("No move would spread the apps and pods of " + path + " better.");
         } else {
             Table table = new Table("APP", "INSTANCES", "STATE", "DETAIL");
-            spread.apps().forEach(app -> table.row(app.id(), nodes(app.nodes()), app.state(), app.detail()));
+            spread.apps()
+                    .forEach(app -> table.row(
+                            app.id(), nodes(app.nodes()), app.state().name().toLowerCase(Locale.ROOT), app.detail()));
             table.print(terminal());
         }
         terminal().line("Automatic rebalancing is " + (spread.automatic() ? "on." : "off."));
     }
 
-    private static String nodes(Map<String, Long> counts) {
+    private static String nodes(Map<String, Integer> counts) {
         return counts.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
                 .limit(NODES_SHOWN)
                 .map(one -> one.getKey() + " (" + one.getValue() + ")")
                 .collect(Collectors.joining(", ", "", counts.size() > NODES_SHOWN ? ", ..." : ""));

@@ -51,7 +51,7 @@ final class LinePrinter {
             if (piece.continued() && text.length() < JOINED_MAX) {
                 begun.put(key, text);
             } else {
-                lines.add(new Logs.Line(piece.json().with("text", text)));
+                lines.add(piece.withText(text));
             }
         }
         return lines;

@@ -22,7 +22,7 @@ public record ScaleForecast(Context context, SlipwayClient client) {
                     .toList();
             if (!growing.isEmpty()) {
                 client.capacity().fit(Json.array(growing)).workloads().stream()
-                        .filter(fit -> !fit.fits() || fit.preempts())
+                        .filter(fit -> !fit.fits() || !fit.preempts().isEmpty())
                         .forEach(this::warn);
             }
         } catch (ClientException e) {

@@ -2,7 +2,6 @@ package io.slipway.cli.app;
 
 import io.slipway.client.Logs;
 import io.slipway.client.SlipwayClient;
-import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.LogTail;
 import java.util.List;
 import java.util.Optional;
@@ -78,10 +77,7 @@ final class StreamTail {
 
     private List<Logs.Line> untimed(List<String> texts) {
         return texts.stream()
-                .map(text -> new Logs.Line(Json.object()
-                        .with("task", source.taskId())
-                        .with("stream", stream)
-                        .with("text", text)))
+                .map(text -> new Logs.Line(Optional.empty(), source.taskId(), "", stream, 0, text, false, false, false))
                 .toList();
     }
 }

@@ -68,7 +68,7 @@ public final class FolderCommand {
                                 .filter(item -> item.state().matches("changed|removed"))
                                 .count()),
                         commit(one.commit()),
-                        Format.duration(Duration.between(one.applied(), now())) + " ago"
+                        Format.duration(Duration.between(one.applied().time(), now())) + " ago"
                                 + (one.isUnfinished() ? ", not finished" : ""),
                         end(one, now())));
                 table.print(terminal());
@@ -134,8 +134,7 @@ public final class FolderCommand {
         @Override
         protected void run() {
             String path = Member.resolved("/", given);
-            client().folders()
-                    .forget(new Folders.Folder(Json.object().with("path", path).with("name", name)));
+            client().folders().forget(path, name);
             if (json()) {
                 terminal()
                         .json(Json.object()

@@ -3,7 +3,7 @@ package io.slipway.cli.auth;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Auth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,20 +38,17 @@ final class AuthExchange extends ApiCommand {
 
     @Override
     protected void run() {
-        Json login = client().accounts()
+        Auth.Exchanged login = client().accounts()
                 .exchange(idToken().strip(), Optional.ofNullable(trust), Optional.ofNullable(preview));
         if (json()) {
-            terminal().json(login);
+            terminal().json(login.json());
             return;
         }
         terminal()
-                .note("This token of " + login.get("uid").text("")
-                        + login.get("preview")
-                                .text()
-                                .map(path -> " for " + path)
-                                .orElse("") + " is valid until "
-                        + login.get("expires").text("") + ".");
-        terminal().line(login.get("token").text(""));
+                .note("This token of " + login.uid()
+                        + login.preview().map(path -> " for " + path).orElse("") + " is valid until "
+                        + login.expires() + ".");
+        terminal().line(login.token());
     }
 
     private String idToken() {

@@ -2,7 +2,7 @@ package io.slipway.cli.auth;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Auth;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,16 +34,16 @@ final class AuthIdentity extends ApiCommand {
 
     @Override
     protected void run() {
-        Json described = issuer == null && !rotate
+        Auth.Discovery described = issuer == null && !rotate
                 ? client().accounts().identity()
                 : client().accounts().changeIdentity(Optional.ofNullable(issuer), rotate);
         if (json()) {
-            terminal().json(described);
+            terminal().json(described.json());
             return;
         }
-        String url = described.get("issuer").text("");
+        String url = described.issuer();
         terminal().line("issuer:    " + url);
         terminal().line("discovery: " + url + "/.well-known/openid-configuration");
-        terminal().line("keys:      " + described.get("jwks_uri").text(""));
+        terminal().line("keys:      " + described.keys());
     }
 }

@@ -5,6 +5,7 @@ import io.slipway.cli.command.SavedClusters;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.WebBrowser;
+import io.slipway.client.Auth;
 import io.slipway.client.json.Json;
 import java.net.URI;
 import java.util.Optional;
@@ -62,10 +63,10 @@ final class AuthLogin extends ApiCommand {
             throw CommandException.usage("--user is for local accounts; leave it out for single sign-on");
         }
         if (user == null && client().accounts().hasSso()) {
-            Json login = new BrowserLogin(
+            Auth.Session login = new BrowserLogin(
                             context(), client().accounts(), context().answering(url()))
                     .run(noBrowser ? Optional.empty() : WebBrowser.of(context().environment()));
-            save(login.get("uid").text(""), login.get("token").text(""));
+            save(login.uid(), login.token());
             return;
         }
         if (wantsSso) {

@@ -5,7 +5,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.WebBrowser;
 import io.slipway.client.Accounts;
-import io.slipway.client.json.Json;
+import io.slipway.client.Auth;
 import io.slipway.http.Query;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.id.Ids;
@@ -27,7 +27,7 @@ record BrowserLogin(Context context, Accounts accounts, URI cluster) {
     private static final int TIMEOUT_MINUTES = 15;
 
     /** Returns {@code uid} and {@code token}. */
-    Json run(Optional<WebBrowser> browser) {
+    Auth.Session run(Optional<WebBrowser> browser) {
         String verifier = Ids.secure().hex(32);
         String challenge = Sha256.of(verifier);
         String address = cluster.resolve("/login/sso?challenge=" + challenge).toString();
@@ -42,7 +42,7 @@ record BrowserLogin(Context context, Accounts accounts, URI cluster) {
         return accounts.loginBySso(context.line().strip(), verifier);
     }
 
-    private Json through(WebBrowser browser, String start, String verifier) {
+    private Auth.Session through(WebBrowser browser, String start, String verifier) {
         CompletableFuture<Query> result = new CompletableFuture<>();
         HttpServer server = listen("/" + Sha256.of(verifier), result);
         try {

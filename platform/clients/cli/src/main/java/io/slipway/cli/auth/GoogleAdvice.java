@@ -1,6 +1,6 @@
 package io.slipway.cli.auth;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.Auth;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,19 +8,19 @@ import java.util.List;
 final class GoogleAdvice {
     private GoogleAdvice() {}
 
-    static List<String> of(Json sso) {
+    static List<String> of(Auth.Sso sso) {
         List<String> advice = new ArrayList<>();
-        if (!sso.get("issuer").text("").equals("https://accounts.google.com")) {
+        if (!sso.issuer().equals("https://accounts.google.com")) {
             return advice;
         }
-        if (sso.get("groupsClaim").text("").equals("groups")) {
+        if (sso.groupsClaim().equals("groups")) {
             advice.add("Google sends no groups; give roles to addresses and domains with --groups-claim email,hd");
         }
-        if (sso.at("parameters", "access_type").isMissing()) {
+        if (!sso.parameters().containsKey("access_type")) {
             advice.add("Google only issues refresh tokens with"
                     + " --parameter access_type=offline --parameter prompt=consent");
         }
-        sso.get("addresses").texts().stream()
+        sso.addresses().stream()
                 .filter(address -> address.matches("https?://(?!127\\.|\\[::1])([\\d.]+|\\[.*])(:\\d+)?"))
                 .forEach(address -> advice.add(
                         "Google does not redirect to " + address + "; give the cluster's host names with --address"));

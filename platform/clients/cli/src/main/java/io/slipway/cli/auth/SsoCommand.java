@@ -3,9 +3,11 @@ package io.slipway.cli.auth;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Terminal;
+import io.slipway.client.Auth;
 import io.slipway.client.json.Json;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** The settings of single sign-on. */
@@ -15,32 +17,27 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         subcommands = {SsoSet.class, SsoCommand.Show.class, SsoCommand.Remove.class})
 final class SsoCommand {
-    static void print(Terminal terminal, Json sso) {
+    static void print(Terminal terminal, Auth.Sso sso) {
+        terminal.line("issuer:  " + sso.issuer() + (sso.hasCa() ? " (private CA)" : ""));
         terminal.line(
-                "issuer:  " + sso.get("issuer").text("") + (sso.get("hasCa").flag(false) ? " (private CA)" : ""));
-        terminal.line("client:  " + sso.get("clientId").text("")
-                + (sso.get("hasClientSecret").flag(false) ? ", with a secret" : ", without a secret"));
-        terminal.line("scopes:  " + String.join(" ", sso.get("scopes").texts()));
-        sso.get("parameters")
-                .fields()
-                .forEach((name, value) -> terminal.line("sends:   " + name + "=" + value.text("")));
-        terminal.line("claims:  " + sso.get("nameClaim").text("") + " for names, "
-                + sso.get("groupsClaim").text("") + " for groups");
-        terminal.line(
-                "checks:  every " + span(sso.get("recheckSeconds")) + ", valid for " + span(sso.get("validSeconds")));
-        for (Json role : sso.get("roles").items()) {
-            terminal.line("role:    " + role.get("group").text("") + "=" + UserList.grant(role));
+                "client:  " + sso.clientId() + (sso.hasClientSecret() ? ", with a secret" : ", without a secret"));
+        terminal.line("scopes:  " + String.join(" ", sso.scopes()));
+        sso.parameters().forEach((name, value) -> terminal.line("sends:   " + name + "=" + value));
+        terminal.line("claims:  " + sso.nameClaim() + " for names, " + sso.groupsClaim() + " for groups");
+        terminal.line("checks:  every " + span(sso.recheckSeconds()) + ", valid for " + span(sso.validSeconds()));
+        for (Auth.GroupRole role : sso.roles()) {
+            terminal.line("role:    " + role.group() + "="
+                    + UserList.grant(new Auth.Grant(Optional.of(role.role()), role.path())));
         }
-        sso.get("problem").text().filter(text -> !text.isEmpty()).ifPresent(text -> terminal.line("problem: " + text));
+        if (!sso.problem().isEmpty()) {
+            terminal.line("problem: " + sso.problem());
+        }
         terminal.line("The client at the provider must allow these redirect addresses:");
-        sso.get("redirectUris").texts().forEach(address -> terminal.line("  " + address));
+        sso.redirectUris().forEach(address -> terminal.line("  " + address));
     }
 
-    private static String span(Json seconds) {
-        return Duration.ofSeconds(seconds.number(0))
-                .toString()
-                .substring("PT".length())
-                .toLowerCase(Locale.ROOT);
+    private static String span(long seconds) {
+        return Duration.ofSeconds(seconds).toString().substring("PT".length()).toLowerCase(Locale.ROOT);
     }
 
     /** Prints the settings. */
@@ -55,9 +52,9 @@ final class SsoCommand {
 
         @Override
         protected void run() {
-            Json sso = client().accounts().sso();
+            Auth.Sso sso = client().accounts().sso();
             if (json()) {
-                terminal().json(sso);
+                terminal().json(sso.json());
             } else {
                 print(terminal(), sso);
             }

@@ -4,8 +4,8 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.Auth;
 import io.slipway.client.Master;
-import io.slipway.client.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,45 +115,37 @@ final class SsoSet extends ApiCommand {
 
     @Override
     protected void run() {
-        Map<String, Json> change = new LinkedHashMap<>();
-        change.put("addRoles", roles(added));
-        change.put("removeRoles", roles(removed));
-        change.put("scopes", Json.texts(scopes));
+        List<Auth.GroupRole> toAdd = roles(added);
+        List<Auth.GroupRole> toRemove = roles(removed);
         boolean first = !client().accounts().hasSso();
         if (first && (issuer == null || clientId == null)) {
             throw CommandException.usage("--issuer and --client-id are needed to set up single sign-on."
                     + " Create a client at the provider, with the redirect address "
                     + uri(url()).resolve("/login/sso/callback"));
         }
-        change.put("addresses", Json.texts(first && addresses.isEmpty() ? frontDoors() : addresses));
-        put(change, "issuer", issuer);
-        put(change, "clientId", clientId);
-        put(
-                change,
-                "clientSecret",
-                secret == null
-                        ? null
-                        : secret.toString().equals("-") ? context().line() : read(secret));
-        put(change, "ca", authority == null ? null : read(authority));
-        put(change, "nameClaim", nameClaim);
-        put(change, "groupsClaim", groupsClaim);
-        Optional.ofNullable(recheck).ifPresent(time -> change.put("recheckSeconds", Json.of(time.toSeconds())));
-        Optional.ofNullable(validFor).ifPresent(time -> change.put("validSeconds", Json.of(time.toSeconds())));
-        parameters.forEach((name, value) -> change.put(
-                "parameters", change.getOrDefault("parameters", Json.object()).with(name, value)));
-        Json sso = client().accounts().changeSso(Json.object(change));
+        Auth.Sso sso = client().accounts()
+                .changeSso(new Auth.SsoChange(
+                        Optional.ofNullable(issuer),
+                        Optional.ofNullable(clientId),
+                        Optional.ofNullable(secret)
+                                .map(file ->
+                                        file.toString().equals("-") ? context().line() : read(file)),
+                        Optional.ofNullable(authority).map(SsoSet::read),
+                        first && addresses.isEmpty() ? frontDoors() : addresses,
+                        scopes,
+                        Optional.ofNullable(nameClaim),
+                        Optional.ofNullable(groupsClaim),
+                        parameters,
+                        toAdd,
+                        toRemove,
+                        Optional.ofNullable(recheck).map(Duration::toSeconds),
+                        Optional.ofNullable(validFor).map(Duration::toSeconds)));
         GoogleAdvice.of(sso).forEach(advice -> terminal().note("slipway: warning: " + advice + "."));
         if (json()) {
-            terminal().json(sso);
+            terminal().json(sso.json());
         } else {
             terminal().line("Single sign-on is on.");
             SsoCommand.print(terminal(), sso);
-        }
-    }
-
-    private static void put(Map<String, Json> change, String field, @Nullable String value) {
-        if (value != null) {
-            change.put(field, Json.of(value));
         }
     }
 
@@ -166,21 +158,18 @@ final class SsoSet extends ApiCommand {
                 .toList();
     }
 
-    private static Json roles(List<String> texts) {
-        return Json.array(texts.stream().map(SsoSet::role).toList());
+    private static List<Auth.GroupRole> roles(List<String> texts) {
+        return texts.stream().map(SsoSet::role).toList();
     }
 
     /** The name of a group from LDAP has equals signs itself. */
-    private static Json role(String text) {
+    private static Auth.GroupRole role(String text) {
         int equals = text.lastIndexOf('=');
         if (equals < 1) {
             throw CommandException.usage("'" + text + "': expected GROUP=ROLE, such as platform=admin");
         }
         String[] role = UserCommand.Add.parsed(text.substring(equals + 1));
-        return Json.object()
-                .with("group", text.substring(0, equals))
-                .with("role", role[0])
-                .with("path", role[1]);
+        return new Auth.GroupRole(text.substring(0, equals), role[0], Optional.of(role[1]));
     }
 
     private static String read(Path file) {

@@ -4,7 +4,9 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Auth;
 import io.slipway.client.json.Json;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -79,15 +81,15 @@ final class TokenCommand extends ApiCommand {
 
         @Override
         protected void run() {
-            Json token = client().accounts().newToken(name, expires, Optional.ofNullable(uid));
+            Auth.Token token = client().accounts().newToken(name, expires, Optional.ofNullable(uid));
             if (json()) {
-                terminal().json(token);
+                terminal().json(token.json());
                 return;
             }
             terminal()
-                    .note("Token '" + name + "' (id " + token.get("id").text("") + ") is valid until "
-                            + token.get("expires").text("") + ". It is shown only once:");
-            terminal().line(token.get("token").text(""));
+                    .note("Token '" + name + "' (id " + token.id() + ") is valid until " + token.expires()
+                            + ". It is shown only once:");
+            terminal().line(token.token());
         }
     }
 
@@ -110,20 +112,20 @@ final class TokenCommand extends ApiCommand {
 
         @Override
         protected void run() {
-            List<Json> tokens = client().accounts().tokens(all);
+            List<Auth.Token> tokens = client().accounts().tokens(all);
             if (json()) {
-                terminal().json(Json.array(tokens));
+                terminal().json(Json.records(tokens));
                 return;
             }
             Table table = new Table("NAME", "USER", "CREATED", "EXPIRES", "ID", "LAST USED");
-            for (Json token : tokens) {
+            for (Auth.Token token : tokens) {
                 table.row(
-                        token.get("name").text(""),
-                        token.get("uid").text(""),
-                        token.get("created").text(""),
-                        token.get("expires").text(""),
-                        token.get("id").text(""),
-                        token.get("used").text("-"));
+                        token.name(),
+                        token.uid(),
+                        token.created().toString(),
+                        token.expires().toString(),
+                        token.id(),
+                        token.used().map(Instant::toString).orElse("-"));
             }
             table.print(terminal());
         }

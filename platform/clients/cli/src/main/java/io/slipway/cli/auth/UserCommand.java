@@ -185,7 +185,7 @@ final class UserCommand {
         @Override
         protected void run() {
             boolean own = context().ownerToken(url()).isEmpty()
-                    && client().accounts().whoami().get("uid").text("").equals(uid());
+                    && client().accounts().whoami().uid().equals(uid());
             if (own) {
                 String old = passwordFromInput ? context().line() : context().secret("Old password");
                 client().accounts().changeOwnPassword(old, newPassword(this, passwordFromInput, uid()));

@@ -3,6 +3,7 @@ package io.slipway.cli.auth;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Auth;
 import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,35 +23,34 @@ final class UserList extends ApiCommand {
 
     @Override
     protected void run() {
-        List<Json> users = client().accounts().users();
+        List<Auth.User> users = client().accounts().users();
         if (json()) {
-            terminal().json(Json.array(users));
+            terminal().json(Json.records(users));
             return;
         }
         Table table = new Table("USER", "KIND", "ROLES", "DESCRIPTION");
-        for (Json user : users) {
+        for (Auth.User user : users) {
             table.row(
-                    user.get("uid").text(""),
-                    user.get("is_service").flag(false) ? "service" : "person",
-                    grants(user),
-                    user.get("description").text(""));
+                    user.uid(),
+                    user.service() ? "service" : "person",
+                    grants(user.grants(), user.origin()),
+                    user.description());
         }
         table.print(terminal());
     }
 
     /** As {@code --role} takes it. A role that could have a path says that it has none. */
-    static String grant(Json grant) {
-        String role = grant.get("role").text("");
-        String path = grant.get("path").text("/");
+    static String grant(Auth.Grant grant) {
+        String role = grant.role().orElse("");
+        String path = grant.path().orElse("/");
         if (!path.equals("/")) {
             return role + ":" + path;
         }
         return role.equals("viewer") || role.equals("developer") ? role + " (all teams)" : role;
     }
 
-    static String grants(Json user) {
-        String grants = Stream.of("grants", "group_grants")
-                .flatMap(field -> user.get(field).items().stream())
+    static String grants(List<Auth.Grant> own, Auth.Origin origin) {
+        String grants = Stream.concat(own.stream(), origin.groupGrants().orElse(List.of()).stream())
                 .map(UserList::grant)
                 .distinct()
                 .collect(Collectors.joining(", "));

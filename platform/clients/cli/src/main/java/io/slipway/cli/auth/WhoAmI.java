@@ -2,7 +2,8 @@ package io.slipway.cli.auth;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Auth;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** Shows the current user and its permissions. */
@@ -17,19 +18,18 @@ final class WhoAmI extends ApiCommand {
 
     @Override
     protected void run() {
-        Json who = client().accounts().whoami();
+        Auth.Account who = client().accounts().whoami();
         if (json()) {
-            terminal().json(who);
+            terminal().json(who.json());
             return;
         }
         terminal()
-                .line(who.get("uid").text("") + " at " + url() + ", until "
-                        + who.get("expires").text("") + (who.get("api_token").flag(false) ? " (API token)" : ""));
-        terminal().line("roles: " + UserList.grants(who));
-        if (who.get("is_remote").flag(false)) {
+                .line(who.uid() + " at " + url() + ", until " + who.expires() + (who.apiToken() ? " (API token)" : ""));
+        terminal().line("roles: " + UserList.grants(who.grants().orElse(List.of()), who.origin()));
+        if (who.origin().isRemote()) {
             terminal()
-                    .line("groups: " + String.join(", ", who.get("groups").texts()) + " (confirmed until "
-                            + who.get("confirmed_until").text("") + ")");
+                    .line("groups: " + String.join(", ", who.origin().groups().orElse(List.of())) + " (confirmed until "
+                            + who.origin().confirmedUntil().orElseThrow() + ")");
         }
     }
 }

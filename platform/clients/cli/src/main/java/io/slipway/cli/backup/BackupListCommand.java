@@ -27,14 +27,7 @@ final class BackupListCommand extends BackupVerb {
         List<StoredBackup> backups = source.list(this::client);
         if (json()) {
             terminal()
-                    .json(Json.array(backups.stream()
-                            .map(backup -> Json.object()
-                                    .with("name", backup.name())
-                                    .with("time", backup.time().toString())
-                                    .with("series", backup.series())
-                                    .with("key", backup.key())
-                                    .with("bytes", backup.bytes()))
-                            .toList()));
+                    .json(Json.records(backups.stream().map(StoredBackup::file).toList()));
         } else if (backups.isEmpty()) {
             terminal().line("There are no backups.");
         } else {

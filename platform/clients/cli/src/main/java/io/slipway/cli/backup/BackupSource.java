@@ -5,6 +5,7 @@ import io.slipway.backups.store.BackupStore;
 import io.slipway.backups.store.StoredBackup;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.S3Options;
+import io.slipway.client.Backups;
 import io.slipway.client.SlipwayClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,10 +39,7 @@ final class BackupSource {
     List<StoredBackup> list(Supplier<SlipwayClient> cluster) {
         if (!isGiven()) {
             return cluster.get().backups().list().stream()
-                    .flatMap(
-                            file -> StoredBackup.parse(
-                                    file.get("name").text(""), file.get("bytes").number(0))
-                                    .stream())
+                    .flatMap(file -> StoredBackup.parse(file.name(), file.bytes()).stream())
                     .toList();
         }
         if (!from.contains("://") && !Files.isDirectory(Path.of(from))) {
@@ -57,7 +55,7 @@ final class BackupSource {
     String newest(Supplier<SlipwayClient> cluster) {
         Optional<String> series = isGiven()
                 ? Optional.empty()
-                : cluster.get().backups().status().at("schedule", "series").text();
+                : cluster.get().backups().status().schedule().map(Backups.Schedule::series);
         Map<String, String> newest = new LinkedHashMap<>();
         list(cluster).stream()
                 .filter(backup -> series.map(backup.series()::equals).orElse(true))

@@ -125,7 +125,7 @@ final class BundleImport extends ApiCommand {
     /** The bundle must be available when another master leads. */
     private void awaitCopies(String id) {
         List<String> masters = client().masters().list().stream()
-                .filter(master -> master.silentMs().orElse(0) < SILENT_MS_MAX)
+                .filter(master -> master.silentMs().orElse(0L) < SILENT_MS_MAX)
                 .map(Master::id)
                 .toList();
         String _ = new Poller(context())
@@ -133,11 +133,10 @@ final class BundleImport extends ApiCommand {
                         "the copies on all masters",
                         timeout,
                         () -> {
-                            Map<String, Json> states = states(id);
+                            Map<String, String> states = states(id);
                             List<String> missing = masters.stream()
-                                    .filter(master -> !states.getOrDefault(master, Json.MISSING)
-                                            .text("")
-                                            .equals("complete"))
+                                    .filter(master ->
+                                            !states.getOrDefault(master, "").equals("complete"))
                                     .toList();
                             return missing.isEmpty()
                                     ? Poller.Status.done("")
@@ -147,11 +146,11 @@ final class BundleImport extends ApiCommand {
                                 + " 'slipway bundle list' shows the state of each.");
     }
 
-    private Map<String, Json> states(String id) {
+    private Map<String, String> states(String id) {
         return client().bundles().list().stream()
-                .filter(bundle -> bundle.get("id").text("").equals(id))
+                .filter(bundle -> bundle.id().equals(id))
                 .findFirst()
-                .map(bundle -> bundle.get("masters").fields())
+                .map(bundle -> bundle.masters())
                 .orElse(Map.of());
     }
 

@@ -7,6 +7,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Bundles;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import java.nio.file.Path;
@@ -75,9 +76,9 @@ final class BundleList extends ApiCommand {
     }
 
     private void imported() {
-        List<Json> bundles = client().bundles().list();
+        List<Bundles.Bundle> bundles = client().bundles().list();
         if (json()) {
-            terminal().json(Json.array(bundles));
+            terminal().json(Json.records(bundles));
             return;
         }
         if (bundles.isEmpty()) {
@@ -85,22 +86,20 @@ final class BundleList extends ApiCommand {
             return;
         }
         Table table = new Table("BUNDLE", "PACKAGES", "FILES", "SIZE", "MASTERS");
-        for (Json bundle : bundles) {
+        for (Bundles.Bundle bundle : bundles) {
             table.row(
-                    bundle.get("name").text(""),
+                    bundle.name(),
                     String.join(
                             ", ",
-                            bundle.get("packages").items().stream()
-                                    .map(one -> one.get("name").text("") + " "
-                                            + one.get("version").text(""))
+                            bundle.packages().stream()
+                                    .map(one -> one.name() + " " + one.version())
                                     .toList()),
-                    Format.number(bundle.get("files").number(0)),
-                    Sizes.of(bundle.get("bytes").number(0)),
+                    Format.number(bundle.files().orElse(0)),
+                    Sizes.of(bundle.bytes().orElse(0L)),
                     String.join(
                             ", ",
-                            bundle.get("masters").fields().entrySet().stream()
-                                    .map(master -> master.getKey() + " "
-                                            + master.getValue().text(""))
+                            bundle.masters().entrySet().stream()
+                                    .map(master -> master.getKey() + " " + master.getValue())
                                     .toList()));
         }
         table.print(terminal());

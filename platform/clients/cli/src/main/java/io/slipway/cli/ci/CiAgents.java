@@ -7,6 +7,7 @@ import io.slipway.client.AgentPool;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -23,9 +24,9 @@ final class CiAgents extends PoolCommand {
 
     @Override
     void run(AgentPool pool) {
-        List<Json> agents = pool.status().get("agents").items();
+        List<AgentPool.Agent> agents = pool.status().agents();
         if (json()) {
-            terminal().json(Json.array(agents));
+            terminal().json(Json.records(agents));
             return;
         }
         if (agents.isEmpty()) {
@@ -33,16 +34,16 @@ final class CiAgents extends PoolCommand {
             return;
         }
         Table table = new Table("AGENT", "CONTROLLER", "TEMPLATE", "STATE", "DURATION", "NODE", "");
-        for (Json agent : agents) {
+        for (AgentPool.Agent agent : agents) {
             table.row(
-                    agent.get("name").text(""),
-                    agent.get("controller").text(""),
-                    agent.get("template").text(""),
-                    state(agent.get("state").text("")),
-                    Format.since(agent.get("since").text(""), now()),
-                    agent.get("node").text("-"),
-                    Stream.of("job", "problem")
-                            .map(field -> agent.get(field).text(""))
+                    agent.name(),
+                    agent.controller(),
+                    agent.template(),
+                    state(agent.state()),
+                    Format.since(agent.since().toString(), now()),
+                    agent.node().orElse("-"),
+                    Stream.of(agent.job(), agent.problem())
+                            .flatMap(Optional::stream)
                             .filter(text -> !text.isEmpty())
                             .collect(Collectors.joining(": ")));
         }

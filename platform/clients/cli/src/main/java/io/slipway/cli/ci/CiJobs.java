@@ -21,13 +21,12 @@ final class CiJobs extends PoolCommand {
 
     @Override
     void run(AgentPool pool) {
-        List<Json> jobs = pool.status().get("jobs").items().stream()
-                .sorted(Comparator.comparingDouble(
-                                (Json job) -> job.get("cpu_seconds").decimal(0))
+        List<AgentPool.JobUsage> jobs = pool.status().jobs().stream()
+                .sorted(Comparator.comparingDouble(AgentPool.JobUsage::cpuSeconds)
                         .reversed())
                 .toList();
         if (json()) {
-            terminal().json(Json.array(jobs));
+            terminal().json(Json.records(jobs));
             return;
         }
         if (jobs.isEmpty()) {
@@ -35,11 +34,11 @@ final class CiJobs extends PoolCommand {
             return;
         }
         Table table = new Table("JOB", "BUILDS", "CPU SECONDS", "PER BUILD");
-        for (Json job : jobs) {
-            double seconds = job.get("cpu_seconds").decimal(0);
-            long builds = job.get("builds").number(0);
+        for (AgentPool.JobUsage job : jobs) {
+            double seconds = job.cpuSeconds();
+            long builds = job.builds();
             table.row(
-                    job.get("job").text(""),
+                    job.job(),
                     Format.number(builds),
                     Format.decimal(seconds),
                     builds == 0 ? "-" : Format.decimal(seconds / builds));

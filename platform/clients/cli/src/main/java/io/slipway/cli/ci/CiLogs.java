@@ -46,13 +46,11 @@ final class CiLogs extends PoolCommand {
             return;
         }
         last.forEach(terminal()::line);
-        pool.status().get("broken").items().stream()
-                .filter(one -> one.get("agent").text("").equals(agent))
+        pool.status().broken().stream()
+                .filter(one -> one.agent().equals(agent))
                 .findFirst()
                 .ifPresent(one -> terminal()
-                        .note("slipway: the agent ended during "
-                                + String.join(", ", one.get("builds").texts()) + ": "
-                                + one.get("why").text("unknown reason")));
+                        .note("slipway: the agent ended during " + String.join(", ", one.builds()) + ": " + one.why()));
         options.follow(context(), () -> terminal().out().print(newLines(pool)));
     }
 

@@ -3,8 +3,7 @@ package io.slipway.cli.ci;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.AgentPool;
-import io.slipway.client.json.Json;
-import java.util.OptionalInt;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,18 +39,14 @@ final class CiScale extends PoolCommand {
         if (minimum == null && maximum == null) {
             throw CommandException.usage("nothing to set: give --min, --max or both.");
         }
-        Json after = pool.scale(template, optional(minimum), optional(maximum));
+        AgentPool.Template after = pool.scale(template, Optional.ofNullable(minimum), Optional.ofNullable(maximum));
         if (json()) {
-            terminal().json(after);
+            terminal().json(after.json());
         } else {
             terminal()
                     .line("Template " + template + " has at least "
-                            + after.get("minimum").number(0) + " and at most "
-                            + after.get("maximum").number(0) + " agents.");
+                            + after.minimum() + " and at most "
+                            + after.maximum() + " agents.");
         }
-    }
-
-    private static OptionalInt optional(@Nullable Integer number) {
-        return number == null ? OptionalInt.empty() : OptionalInt.of(number);
     }
 }

@@ -2,7 +2,6 @@ package io.slipway.cli.ci;
 
 import io.slipway.cli.connection.Context;
 import io.slipway.client.AgentPool;
-import io.slipway.client.json.Json;
 import picocli.CommandLine.Command;
 
 /** Shows the state of builds on the cluster. */
@@ -18,9 +17,9 @@ final class CiStatus extends PoolCommand {
 
     @Override
     void run(AgentPool pool) {
-        Json status = pool.status();
+        AgentPool.Status status = pool.status();
         if (json()) {
-            terminal().json(status);
+            terminal().json(status.json());
         } else {
             PoolReport.lines(status, now()).forEach(terminal()::line);
         }

@@ -1,9 +1,8 @@
 package io.slipway.cli.ci;
 
 import io.slipway.cli.terminal.Table;
-import io.slipway.client.json.Json;
+import io.slipway.client.AgentPool;
 import io.slipway.runtime.text.Format;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,23 +11,22 @@ import java.util.TreeMap;
 
 /** Formats the status of the pool. Pure. */
 final class PoolReport {
-    private static final String NONE = "-";
 
     private PoolReport() {}
 
-    static List<String> lines(Json status, Instant now) {
+    static List<String> lines(AgentPool.Status status, Instant now) {
         List<String> lines = new ArrayList<>();
         Table queue = new Table("QUEUED BUILD", "JOB", "LABEL", "WAITING", "REASON");
         boolean hasQueue = false;
-        for (Json controller : status.get("controllers").items()) {
+        for (AgentPool.Controller controller : status.controllers()) {
             lines.add(controller(controller));
-            for (Json item : controller.get("queue").items()) {
+            for (AgentPool.QueuedBuild item : controller.queue()) {
                 hasQueue = true;
                 queue.row(
-                        item.get("id").number().map(BigDecimal::toPlainString).orElse(NONE),
-                        item.get("job").text(""),
-                        item.get("label").text("(any)"),
-                        Format.since(item.get("since").text(""), now),
+                        String.valueOf(item.id()),
+                        item.job(),
+                        item.label().orElse("(any)"),
+                        Format.since(item.since().toString(), now),
                         reason(item));
             }
         }
@@ -42,7 +40,7 @@ final class PoolReport {
         lines.add("");
         lines.addAll(templates(status));
         lines.add("");
-        List<String> waitTimes = waitTimes(status.get("waits"));
+        List<String> waitTimes = waitTimes(status.waits());
         if (!waitTimes.isEmpty()) {
             lines.addAll(waitTimes);
             lines.add("");
@@ -52,78 +50,73 @@ final class PoolReport {
             lines.addAll(broken);
             lines.add("");
         }
-        lines.add(agents(status.get("agents").items()));
+        lines.add(agents(status.agents()));
         return lines;
     }
 
-    private static String controller(Json controller) {
-        String name = "Controller " + controller.get("name").text("?");
-        String url = controller.get("url").text("");
-        if (!controller.get("contacted").flag(true)) { // earlier pools do not have the field
+    private static String controller(AgentPool.Controller controller) {
+        String name = "Controller " + controller.name();
+        String url = controller.url().orElse("");
+        if (!controller.contacted()) {
             return name + (url.isEmpty() ? "" : " at " + url) + ": not contacted yet";
         }
-        int queued = controller.get("queue").items().size();
-        return controller.get("reachable").flag(false)
+        int queued = controller.queue().size();
+        return controller.reachable()
                 ? name + " at " + url + ": "
                         + (queued == 0 ? "no waiting builds" : Format.count(queued, "build") + " in the queue")
                 : name + " at " + url + " does not respond: "
-                        + controller.get("problem").text("unknown reason");
+                        + controller.problem().orElse("unknown reason");
     }
 
     /** The pool's own reason is more specific than that of the controller. */
-    private static String reason(Json item) {
-        return item.get("reason").text(item.get("why").text(""));
+    private static String reason(AgentPool.QueuedBuild item) {
+        return item.reason().or(item::why).orElse("");
     }
 
-    private static List<String> templates(Json status) {
+    private static List<String> templates(AgentPool.Status status) {
         Table table = new Table("TEMPLATE", "LABELS", "SIZE", "RUNNING", "MIN", "MAX", "PROBLEM");
-        for (Json template : status.get("templates").items()) {
-            String name = template.get("name").text("");
+        for (AgentPool.TemplateStatus used : status.templates()) {
+            AgentPool.Template template = used.template();
+            String name = template.name();
             table.row(
                     name,
-                    String.join(" ", template.get("labels").texts()),
-                    Format.decimal(template.get("cpus").decimal(0)) + " CPU, "
-                            + Format.mebibytes(template.get("mem").decimal(0)),
-                    number(template, "running"),
-                    number(template, "minimum"),
-                    number(template, "maximum"),
-                    template.get("problem").text(""));
+                    String.join(" ", template.labels()),
+                    Format.decimal(template.cpus()) + " CPU, " + Format.mebibytes(template.mem()),
+                    String.valueOf(used.running()),
+                    String.valueOf(template.minimum()),
+                    String.valueOf(template.maximum()),
+                    used.problem().orElse(""));
         }
         return table.lines();
     }
 
-    private static String number(Json json, String field) {
-        return String.valueOf(json.get(field).number(0));
-    }
-
     /** How long recent builds of each label waited; empty if there were none. */
-    private static List<String> waitTimes(Json byLabel) {
+    private static List<String> waitTimes(Map<String, AgentPool.Waits> byLabel) {
         Table table = new Table("LABEL", "BUILDS", "MEDIAN WAIT", "P95 WAIT");
-        byLabel.fields()
-                .forEach((label, figures) -> table.row(
-                        label,
-                        number(figures, "count"),
-                        Format.decimal(figures.get("p50_seconds").decimal(0)) + " s",
-                        Format.decimal(figures.get("p95_seconds").decimal(0)) + " s"));
-        return byLabel.fields().isEmpty() ? List.of() : table.lines();
+        byLabel.forEach((label, figures) -> table.row(
+                label,
+                String.valueOf(figures.count()),
+                Format.decimal(figures.p50Seconds()) + " s",
+                Format.decimal(figures.p95Seconds()) + " s"));
+        return byLabel.isEmpty() ? List.of() : table.lines();
     }
 
     /** Builds whose agent was lost: Jenkins only reports that it went offline. */
-    private static List<String> broken(Json status, Instant now) {
+    private static List<String> broken(AgentPool.Status status, Instant now) {
         Table table = new Table("BROKEN BUILD", "AGENT", "AGE", "REASON");
-        for (Json one : status.get("broken").items()) {
+        for (AgentPool.BrokenAgent one : status.broken()) {
             table.row(
-                    String.join(", ", one.get("builds").texts()),
-                    one.get("agent").text(""),
-                    Format.since(one.get("when").text(""), now),
-                    one.get("why").text(""));
+                    String.join(", ", one.builds()),
+                    one.agent(),
+                    Format.since(one.when().toString(), now),
+                    one.why());
         }
-        return status.get("broken").items().isEmpty() ? List.of() : table.lines();
+        return status.broken().isEmpty() ? List.of() : table.lines();
     }
 
-    private static String agents(List<Json> agents) {
+    private static String agents(List<AgentPool.Agent> agents) {
         Map<String, Integer> states = new TreeMap<>();
-        agents.forEach(agent -> states.merge(agent.get("state").text("?"), 1, Integer::sum));
+        agents.forEach(agent -> states.merge(agent.state(), 1, Integer::sum));
         return agents.isEmpty()
                 ? "No agents are running. They start when a build needs them."
                 : Format.count(agents.size(), "agent") + ": "

@@ -4,11 +4,9 @@ import io.slipway.backups.file.BackupKey;
 import io.slipway.backups.file.SealingKey;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.Backups;
-import io.slipway.client.json.Json;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -63,7 +61,11 @@ public final class BackupOptions {
 
     /** Whether none of them was given. */
     public boolean isEmpty() {
-        return keyFile == null && !changeKey && !volumes && !noVolumes && fields().isEmpty();
+        return keyFile == null
+                && !changeKey
+                && !volumes
+                && !noVolumes
+                && change(Optional.empty()).json().fields().isEmpty();
     }
 
     /**
@@ -82,8 +84,9 @@ public final class BackupOptions {
 
     /** Changes the schedule, and returns the key if one was named. */
     public Optional<SealingKey> apply(Backups backups, Terminal terminal) {
-        Map<String, Json> fields = fields();
-        Optional<String> present = backups.status().at("schedule", "key").text();
+        var _ = change(Optional.empty()); // A wrong option must not leave a new key behind.
+
+        Optional<String> present = backups.status().schedule().map(Backups.Schedule::key);
         if (present.isEmpty() && (to == null || keyFile == null)) {
             throw CommandException.usage("there is no schedule yet; the first one needs --to and --key-file");
         }
@@ -94,8 +97,7 @@ public final class BackupOptions {
             throw CommandException.usage("--change-key needs --key-file with the file for the new key");
         }
         Optional<SealingKey> key = Optional.ofNullable(keyFile).map(file -> key(file, present, terminal));
-        key.ifPresent(it -> fields.put("key", Json.of(it.hex())));
-        backups.schedule(Json.object(fields));
+        backups.schedule(change(key.map(SealingKey::hex)));
         if (addsVolumes(present.isEmpty()) || noVolumes) {
             backups.coverVolumes(!noVolumes).forEach(obstacle -> terminal.note("slipway: warning: " + obstacle + "."));
         }
@@ -120,14 +122,14 @@ public final class BackupOptions {
         return key.sealing();
     }
 
-    private Map<String, Json> fields() {
-        Map<String, Json> fields = s3.fields();
-        Optional.ofNullable(to).ifPresent(value -> fields.put("to", Json.of(value)));
-        Optional.ofNullable(cron).ifPresent(value -> fields.put("cron", Json.of(value)));
-        Optional.ofNullable(zone).ifPresent(value -> fields.put("zone", Json.of(value)));
-        Optional.ofNullable(keep).ifPresent(value -> fields.put("keep", Json.of(value)));
-        Optional.ofNullable(keepDays).ifPresent(value -> fields.put("keepDays", Json.of(value)));
-        Optional.ofNullable(readBack).ifPresent(value -> fields.put("readBack", Json.of(value)));
-        return fields;
+    private Backups.ScheduleChange change(Optional<String> key) {
+        return s3.change(
+                Optional.ofNullable(to),
+                key,
+                Optional.ofNullable(cron),
+                Optional.ofNullable(zone),
+                Optional.ofNullable(keep),
+                Optional.ofNullable(keepDays),
+                Optional.ofNullable(readBack));
     }
 }

@@ -6,6 +6,7 @@ import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import io.slipway.runtime.time.Pause;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,17 +18,17 @@ public record BackupReport(Terminal terminal, boolean json) {
     /** Takes a backup, waits for it, and shows the state. @throws CommandException if it fails */
     public void run(Backups backups) {
         long run = backups.start();
-        Json status = backups.status();
-        while (status.get("runs").number(0) < run) {
-            if (!status.get("running").flag(false)) {
+        Backups.Status status = backups.status();
+        while (status.runs() < run) {
+            if (!status.running()) {
                 throw new CommandException(
                         "the leader or the schedule changed during the backup; run 'slipway backup run'");
             }
             Pause.unlessInterrupted(POLL_INTERVAL);
             status = backups.status();
         }
-        if (status.at("failure", "retry").flag(false)) {
-            throw new CommandException(status.at("failure", "message").text("") + ". The leader will try again.");
+        if (status.failure().filter(Backups.Failure::retry).isPresent()) {
+            throw new CommandException(status.failure().orElseThrow().message() + ". The leader will try again.");
         }
         Optional<Backups.Data> data = covered(backups);
         while (data.isPresent() && data.get().completedRun() < run) {
@@ -45,14 +46,15 @@ public record BackupReport(Terminal terminal, boolean json) {
         }
     }
 
-    /** Reads all backups back, waits for that, and shows the state. @throws CommandException unless all are intact */
+    /**
+     * Reads all backups back, waits for that, and shows the state. @throws CommandException unless all are intact
+     */
     public void readBack(Backups backups) {
         long request = backups.readBack();
-        Json status = backups.status();
+        Backups.Status status = backups.status();
         Optional<Backups.Data> data = covered(backups);
-        while (status.at("readBack", "served").number(0) < request
-                || volumes(data).anyMatch(Backups.DataVolume::readingBack)) {
-            if (status.get("schedule").isMissing()) {
+        while (status.readBack().served() < request || volumes(data).anyMatch(Backups.DataVolume::readingBack)) {
+            if (status.schedule().isEmpty()) {
                 throw new CommandException("the schedule was removed during the read-back");
             }
             Pause.unlessInterrupted(POLL_INTERVAL);
@@ -78,9 +80,8 @@ public record BackupReport(Terminal terminal, boolean json) {
         return data.stream().flatMap(all -> all.volumes().stream());
     }
 
-    private static Stream<String> readBackFailures(Json status) {
-        return Stream.of("damage", "failure")
-                .map(field -> status.at("readBack", field).text(""))
+    private static Stream<String> readBackFailures(Backups.Status status) {
+        return Stream.of(status.readBack().damage(), status.readBack().failure())
                 .filter(why -> !why.isEmpty());
     }
 
@@ -90,9 +91,13 @@ public record BackupReport(Terminal terminal, boolean json) {
     }
 
     /** Shows a status of the API, with the volumes that the schedule covers. */
-    public void show(Json status, Optional<Backups.Data> data) {
-        show(data.map(all -> status.with("volumes", all.json().get("volumes"))).orElse(status));
-        if (!json && data.isPresent()) {
+    public void show(Backups.Status status, Optional<Backups.Data> data) {
+        if (json && data.isPresent()) {
+            terminal.json(status.json().with("volumes", Json.records(data.get().volumes())));
+            return;
+        }
+        show(status);
+        if (data.isPresent()) {
             List<Backups.DataVolume> all = data.get().volumes().stream()
                     .filter(one -> !one.state().equals("removed"))
                     .toList();
@@ -118,64 +123,61 @@ public record BackupReport(Terminal terminal, boolean json) {
     }
 
     /** Shows a status of the API. */
-    public void show(Json status) {
-        Json schedule = status.get("schedule");
+    public void show(Backups.Status status) {
+
         if (json) {
-            terminal.json(status);
+            terminal.json(status.json());
             return;
         }
-        if (schedule.isMissing()) {
+        if (status.schedule().isEmpty()) {
             terminal.line("No backups are scheduled. See 'slipway backup schedule --help'.");
             return;
         }
-        line(
-                "Location",
-                (schedule.get("to").text("") + "  " + schedule.get("s3Endpoint").text("")).strip());
-        line(
-                "Schedule",
-                schedule.get("cron").text("") + " (" + schedule.get("zone").text("") + ")");
+        Backups.Schedule schedule = status.schedule().get();
+        line("Location", (schedule.to() + "  " + schedule.s3Endpoint()).strip());
+        line("Schedule", schedule.cron() + " (" + schedule.zone() + ")");
         line(
                 "Keeps",
-                "the newest " + schedule.get("keep").number(0) + ", and one a day for "
-                        + Format.count(schedule.get("keepDays").number(0), "day"));
-        line("Key", schedule.get("key").text(""));
+                "the newest " + schedule.keep() + ", and one a day for " + Format.count(schedule.keepDays(), "day"));
+        line("Key", schedule.key());
         line(
                 "Last good",
-                status.at("last", "name")
-                        .text()
-                        .map(name -> name + " ("
-                                + Format.count(status.at("last", "bytes").number(0), "byte") + ", verified)")
+                status.last()
+                        .map(last -> last.name() + " (" + Format.count(last.bytes(), "byte") + ", verified)")
                         .orElse("none"));
         line("Next", next(status));
-        schedule.get("readBack").text().ifPresent(period -> showReadBack(status, period));
-        status.get("installer")
-                .text()
+        showReadBack(status, schedule.readBack());
+        status.installer()
                 .ifPresent(files -> line(
                         "Installer",
                         files.equals("included")
                                 ? "its files are included"
                                 : "its files are missing; run 'slipway install backup --key-file FILE'"));
-        status.at("failure", "message").text().ifPresent(message -> line("Problem", message));
+        status.failure().ifPresent(failure -> line("Problem", failure.message()));
     }
 
-    private void showReadBack(Json status, String period) {
+    private void showReadBack(Backups.Status status, String period) {
         line(
                 "Read back",
-                status.at("readBack", "time").text("not yet").replaceFirst("\\.\\d+", "")
+                status.readBack()
+                                .time()
+                                .map(Instant::toString)
+                                .orElse("not yet")
+                                .replaceFirst("\\.\\d+", "")
                         + (period.equals("never")
                                 ? "; schedule it with 'slipway backup schedule --read-back 7d'"
                                 : " (every " + period + ")"));
-        status.at("readBack", "damaged").texts().forEach(name -> line("Damaged", name));
+        status.readBack().damaged().forEach(name -> line("Damaged", name));
         readBackFailures(status).forEach(why -> line("Problem", why));
     }
 
-    private static String next(Json status) {
-        if (status.get("paused").flag(false)) {
+    private static String next(Backups.Status status) {
+        if (status.paused()) {
             return "paused in this restored copy; 'slipway backup schedule' starts its own series";
         }
-        return status.get("running").flag(false)
+        return status.running()
                 ? "running now"
-                : status.get("next").text("never");
+                : status.next().map(Instant::toString).orElse("never");
     }
 
     private void line(String name, String value) {

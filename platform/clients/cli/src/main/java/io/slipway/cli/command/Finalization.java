@@ -3,9 +3,10 @@ package io.slipway.cli.command;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.ClientException;
 import io.slipway.client.LogFormat;
+import io.slipway.client.Network;
 import io.slipway.client.Policies;
 import io.slipway.client.SlipwayClient;
-import io.slipway.client.json.Json;
+import java.util.Optional;
 
 /** What the commands for masters and those of the installer do and say about finalizing an upgrade. */
 public final class Finalization {
@@ -37,8 +38,10 @@ public final class Finalization {
             }
         });
         tighten("slipway network close --ports", terminal, () -> {
-            if (closesPorts && client.network().status().get("ports").text("").equals("report")) {
-                var _ = client.network().change(Json.object().with("ports", "closed"));
+            if (closesPorts && client.network().status().ports().equals("report")) {
+                var _ = client.network()
+                        .change(Network.Update.ofModes(
+                                Optional.empty(), Optional.empty(), Optional.of("closed"), false));
                 terminal.note("The ports of tasks are now closed to machines outside.");
             }
         });

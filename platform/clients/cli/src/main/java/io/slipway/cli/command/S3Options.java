@@ -2,12 +2,11 @@ package io.slipway.cli.command;
 
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.store.BackupLocation;
-import io.slipway.client.json.Json;
+import io.slipway.client.Backups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -55,19 +54,43 @@ public final class S3Options {
                 text(authorities));
     }
 
-    /** The given options as fields of a schedule. */
-    public Map<String, Json> fields() {
-        Map<String, Json> fields = new TreeMap<>();
-        Map.of("s3Endpoint", endpoint, "s3Region", region, "s3Credentials", key(), "s3Ca", text(authorities))
-                .forEach((name, value) -> {
-                    if (!value.isEmpty()) {
-                        fields.put(name, Json.of(value));
-                    }
-                });
-        if (chain) {
-            fields.put("s3Credentials", Json.of(""));
-        }
-        return fields;
+    /** The given options alone, as a change of the schedule. */
+    public Backups.ScheduleChange change() {
+        return change(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Adds the given options to the other fields of a schedule. */
+    Backups.ScheduleChange change(
+            Optional<String> to,
+            Optional<String> key,
+            Optional<String> cron,
+            Optional<String> zone,
+            Optional<Integer> keep,
+            Optional<Integer> keepDays,
+            Optional<String> readBack) {
+        return new Backups.ScheduleChange(
+                to,
+                key,
+                cron,
+                zone,
+                keep,
+                keepDays,
+                given(endpoint),
+                given(region),
+                Optional.of(key()).filter(text -> chain || !text.isEmpty()),
+                given(text(authorities)),
+                readBack);
+    }
+
+    private static Optional<String> given(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
     private String key() {

@@ -8,6 +8,7 @@ import io.slipway.client.Job;
 import io.slipway.client.JobRun;
 import io.slipway.client.Node;
 import io.slipway.client.SlipwayClient;
+import io.slipway.client.Spark;
 import io.slipway.client.Task;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.Poller;
@@ -131,20 +132,18 @@ final class BatchDemo {
 
     /** What the Spark service is doing for the job. */
     private String spark() {
-        Json driver = last(client.spark(SPARK, "").drivers());
-        Json application = last(client.spark(SPARK, "").applications());
-        if (!application.get("submission").text("").equals(driver.get("id").text("none"))) {
-            String message = driver.get("message").text("");
-            return "driver " + driver.get("state").text("starting") + (message.isEmpty() ? "" : ": " + message);
+        Optional<Spark.Driver> driver =
+                client.spark(SPARK, "").drivers().reversed().stream().findFirst();
+        Optional<Spark.Application> application = client.spark(SPARK, "").applications().reversed().stream()
+                .findFirst()
+                .filter(one -> driver.isPresent() && one.submission().equals(driver.map(Spark.Driver::id)));
+        if (application.isEmpty()) {
+            return "driver "
+                    + driver.map(one -> one.state() + (one.message().isEmpty() ? "" : ": " + one.message()))
+                            .orElse("starting");
         }
-        String reason = application.get("reason").text("");
+        String reason = application.get().reason();
         return "Spark is counting" + (reason.isEmpty() ? "" : ", " + reason);
-    }
-
-    private static Json last(Json list) {
-        return list.items().isEmpty()
-                ? Json.MISSING
-                : list.items().get(list.items().size() - 1);
     }
 
     /** Whether there is a job of a demo. */

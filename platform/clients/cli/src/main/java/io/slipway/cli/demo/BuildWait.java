@@ -1,9 +1,10 @@
 package io.slipway.cli.demo;
 
+import io.slipway.client.AgentPool;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.codes.WaitCode;
+import java.util.Optional;
 
 /** Why a build waits. The pool is asked, because the controller only knows that it has no agent. */
 final class BuildWait {
@@ -18,15 +19,15 @@ final class BuildWait {
         }
     }
 
-    static String reason(Json pool, String job) {
-        Json waiting = pool.get("controllers").items().stream()
-                .flatMap(controller -> controller.get("queue").items().stream())
-                .filter(build -> build.get("job").text("").equals(job))
+    static String reason(AgentPool.Status pool, String job) {
+        return pool.controllers().stream()
+                .flatMap(controller -> controller.queue().stream())
+                .filter(build -> build.job().equals(job))
                 .findFirst()
-                .orElse(Json.MISSING);
-        String reason = waiting.get("reason").text("");
-        return waiting.get("code").text("").equals(WaitCode.NO_OFFERS.text())
-                ? reason + "; 'slipway app list' shows what uses them, 'slipway app scale APP 0' stops an app"
-                : reason;
+                .map(build -> build.reason().orElse("")
+                        + (build.code().equals(Optional.of(WaitCode.NO_OFFERS.text()))
+                                ? "; 'slipway app list' shows what uses them, 'slipway app scale APP 0' stops an app"
+                                : ""))
+                .orElse("");
     }
 }

@@ -165,7 +165,7 @@ final class CiResources {
 
     private boolean usersLogIn() {
         try {
-            return !client.accounts().whoami().isMissing();
+            return !client.accounts().whoami().uid().isEmpty();
         } catch (ClientException e) {
             if (e.status() == 404) {
                 return false;

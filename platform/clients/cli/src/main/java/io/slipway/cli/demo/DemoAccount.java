@@ -14,7 +14,8 @@ record DemoAccount(SlipwayClient client, String user, String secret) {
     private static final int PASSWORD_BYTES = 20;
 
     boolean exists() {
-        return client.hasFeature("auth") && client.secrets().describe(secret).isPresent();
+        return client.about().features().auth()
+                && client.secrets().describe(secret).isPresent();
     }
 
     /** Creates it anew, as a developer of these paths. */
@@ -27,13 +28,11 @@ record DemoAccount(SlipwayClient client, String user, String secret) {
                         secret,
                         client.accounts()
                                 .newToken("demo", "366d", Optional.of(user))
-                                .get("token")
-                                .text(""));
+                                .token());
     }
 
     void remove() {
-        if (client.accounts().users().stream()
-                .anyMatch(known -> known.get("uid").text("").equals(user))) {
+        if (client.accounts().users().stream().anyMatch(known -> known.uid().equals(user))) {
             client.accounts().remove(user);
         }
         client.secrets().describe(secret).ifPresent(_ -> client.secrets().remove(secret, true));

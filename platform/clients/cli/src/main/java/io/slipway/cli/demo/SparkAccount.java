@@ -4,7 +4,9 @@ import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import java.util.List;
 
-/** What the demo's Spark and its job need on a cluster with logins. The account is only a developer of Spark. */
+/**
+ * What the demo's Spark and its job need on a cluster with logins. The account is only a developer of Spark.
+ */
 record SparkAccount(SlipwayClient client) {
     /** The secret with its API token. */
     static final String TOKEN = "spark/demo-account";
@@ -18,7 +20,7 @@ record SparkAccount(SlipwayClient client) {
 
     /** For a new installation of Spark; {@link #create} has to follow. */
     Json options() {
-        return client.hasFeature("auth")
+        return client.about().features().auth()
                 ? Json.object()
                         .with("service", Json.object().with("account-token", TOKEN))
                         .with("drivers", Json.object().with("secrets", "CASSANDRA_PASSWORD=" + CASSANDRA))
@@ -31,7 +33,7 @@ record SparkAccount(SlipwayClient client) {
 
     /** @param cassandra the id of the pipeline's Cassandra */
     void create(String cassandra) {
-        if (!client.hasFeature("auth")) {
+        if (!client.about().features().auth()) {
             return;
         }
         remove();

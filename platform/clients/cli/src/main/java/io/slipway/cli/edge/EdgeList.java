@@ -5,6 +5,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.ClientException;
+import io.slipway.client.EdgeStatus;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.ServedRoutes;
 import io.slipway.runtime.text.Format;
@@ -36,81 +37,75 @@ final class EdgeList extends ApiCommand {
 
     @Override
     protected void run() {
-        Json status = status();
-        if (!status.get("serves").flag(true)) {
-            throw new CommandException("HAProxy has not started yet on "
-                    + status.get("host").text("") + "; 'slipway app log " + name + "' says what it waits for.");
+        EdgeStatus status = status();
+        if (!status.serves()) {
+            throw new CommandException("HAProxy has not started yet on " + status.host() + "; 'slipway app log " + name
+                    + "' says what it waits for.");
         }
+        List<EdgeStatus.Certificate> certificates = status.certificates().orElse(List.of());
         if (json()) {
-            terminal().json(status);
+            terminal().json(status.json().with("certificates", Json.records(certificates)));
             return;
         }
-        if (status.get("routes").items().isEmpty()) {
+        if (status.routes().isEmpty()) {
             terminal().line("There are no routes. Give an app a host name, such as 'hosts: [shop.example.com]'.");
         } else {
-            print(status.get("routes").items());
-            terminal().line("Counted by the instance on " + status.get("host").text("") + " since its last reload.");
+            print(status.routes());
+            terminal().line("Counted by the instance on " + status.host() + " since its last reload.");
         }
-        Json floating = status.get("floating");
-        if (floating.isObject()) {
-            List<String> rivals = floating.get("rivals").texts();
-            String holder = rivals.isEmpty() ? floating.get("holder").text("") : String.join(" and ", rivals);
+        if (status.floating().isPresent()) {
+            EdgeStatus.Floating floating = status.floating().get();
+            List<String> rivals = floating.rivals();
+            String holder = rivals.isEmpty() ? floating.holder() : String.join(" and ", rivals);
             terminal()
                     .line("Floating address "
-                            + String.join(" and ", floating.get("addresses").texts()) + ": "
+                            + String.join(" and ", floating.addresses()) + ": "
                             + (holder.isEmpty() ? "no instance has it" : "on " + holder));
         }
-        for (Json one : status.get("certificates").items()) {
+        for (EdgeStatus.Certificate one : certificates) {
             terminal()
-                    .line("Certificate " + one.get("secret").text("") + ": "
-                            + String.join(" ", one.get("names").texts()) + ", until "
-                            + one.get("expires").text(""));
+                    .line("Certificate " + one.secret() + ": "
+                            + String.join(" ", one.names()) + ", until "
+                            + one.expires());
         }
-        status.get("problems").texts().forEach(problem -> terminal().line("Problem: " + problem));
+        status.problems().forEach(problem -> terminal().line("Problem: " + problem));
     }
 
-    private Json status() {
+    private EdgeStatus status() {
         try {
             return client().edgeStatus(name);
         } catch (ClientException e) {
-            Optional<Json> own = e.status() != 403
+            Optional<EdgeStatus> own = e.status() != 403
                     ? Optional.empty()
                     : ServedRoutes.of(client()).edges().stream()
-                            .filter(edge -> edge.get("name").text("").equals(name.replaceFirst("^/", "")))
+                            .filter(edge -> edge.name().equals(name.replaceFirst("^/", "")))
                             .findFirst();
             if (e.status() == 404) {
                 throw new CommandException(
                         "There is no load balancer '" + name + "'. 'slipway package install edge' installs one.");
             }
-            return own.orElseThrow(() -> e).with("certificates", Json.array(List.of()));
+            return own.orElseThrow(() -> e);
         }
     }
 
-    private void print(List<Json> routes) {
+    private void print(List<EdgeStatus.Route> routes) {
         Table table = new Table("SERVICE", "ROUTE", "STATE", "OPEN", "REQUESTS", "ERRORS");
-        for (Json route : routes) {
-            List<Json> backends = route.get("backends").items();
-            long up = backends.stream()
-                    .filter(one -> one.get("state").text("").equals("up"))
-                    .count();
-            row(table, route.get("service").text(""), ServedRoutes.ways(route), up + " up", route);
-            backends.forEach(one -> row(
-                    table,
-                    "",
-                    "  " + one.get("address").text(""),
-                    one.get("state").text(""),
-                    one));
+        for (EdgeStatus.Route route : routes) {
+            List<EdgeStatus.Backend> backends = route.backends();
+            long up = backends.stream().filter(one -> one.state().equals("up")).count();
+            row(table, route.service(), ServedRoutes.ways(route), up + " up", route.counts());
+            backends.forEach(one -> row(table, "", "  " + one.address(), one.state(), one.counts()));
         }
         table.print(terminal());
     }
 
-    private static void row(Table table, String service, String route, String state, Json counts) {
+    private static void row(Table table, String service, String route, String state, EdgeStatus.Counts counts) {
         table.row(
                 service,
                 route,
                 state,
-                Format.number(counts.get("open").number(0)),
-                Format.number(counts.get("requests").number(0)),
-                Format.number(counts.get("errors").number(0)));
+                Format.number(counts.open()),
+                Format.number(counts.requests()),
+                Format.number(counts.errors()));
     }
 }

@@ -51,7 +51,7 @@ final class ImageCheck extends EngineCommand {
         List<Json> results = new ArrayList<>();
         int failed = 0;
         for (Answer<Images.Check> answer : answers) {
-            Images.Check check = answer.value().orElse(new Images.Check(answer.problem(), "", false));
+            Images.Check check = answer.value().orElse(new Images.Check(answer.problem(), "", false, List.of()));
             failed += check.problem().isEmpty() ? 0 : 1;
             table.row(
                     answer.node().hostname(),

@@ -3,6 +3,7 @@ package io.slipway.cli.image;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.Images;
 import io.slipway.client.json.Json;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -24,9 +25,9 @@ final class ImageRegistry extends ApiCommand {
 
     @Override
     protected void run() {
-        List<Json> all = client().images().registries();
+        List<Images.Registry> all = client().images().registries();
         if (json()) {
-            terminal().json(Json.array(all));
+            terminal().json(Json.records(all));
             return;
         }
         if (all.size() != 1) {
@@ -34,15 +35,14 @@ final class ImageRegistry extends ApiCommand {
                     + " registries with security.teams outside teams;"
                     + (all.isEmpty() ? " install the package registry" : " set the variable REGISTRY to one of them"));
         }
-        Json registry = all.get(0);
+        Images.Registry registry = all.get(0);
         terminal()
                 .line(
                         certificate
-                                ? registry.get("certificate")
-                                        .text()
+                                ? registry.certificate()
                                         .orElseThrow(() -> new CommandException(
                                                 "the registry has no option security.own-certificate"))
                                         .strip()
-                                : registry.get("addresses").texts().get(0));
+                                : registry.addresses().get(0));
     }
 }

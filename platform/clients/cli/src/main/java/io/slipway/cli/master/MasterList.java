@@ -12,7 +12,7 @@ import io.slipway.runtime.text.Format;
 import io.slipway.runtime.version.Build;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** Lists the masters. */
@@ -56,17 +56,15 @@ final class MasterList extends ApiCommand {
         }
     }
 
-    private static String known(OptionalLong number) {
-        return number.isPresent() ? Format.number(number.getAsLong()) : "-";
+    private static String known(Optional<Long> number) {
+        return number.isPresent() ? Format.number(number.get()) : "-";
     }
 
     private static String contact(Master master) {
-        OptionalLong silent = master.silentMs();
+        Optional<Long> silent = master.silentMs();
         if (master.role().equals("leader") || silent.isEmpty()) {
             return "-";
         }
-        return silent.getAsLong() < 1000
-                ? "now"
-                : Format.duration(Duration.ofSeconds(silent.getAsLong() / 1000)) + " ago";
+        return silent.get() < 1000 ? "now" : Format.duration(Duration.ofSeconds(silent.get() / 1000)) + " ago";
     }
 }

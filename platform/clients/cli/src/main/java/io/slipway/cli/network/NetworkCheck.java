@@ -3,7 +3,7 @@ package io.slipway.cli.network;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
-import io.slipway.client.json.Json;
+import io.slipway.client.Network;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -40,29 +40,24 @@ final class NetworkCheck extends ApiCommand {
 
     @Override
     protected void run() {
-        Json check = client().network().check(from, target());
-        reaches = check.get("reaches").flag(false);
+        Network.Check check = client().network().check(from, target());
+        reaches = check.reaches();
         if (json()) {
-            terminal().json(check);
+            terminal().json(check.json());
             return;
         }
         terminal()
                 .line(from
                         + (reaches ? " reaches " : " does not reach ")
                         + to
-                        + (!reaches && check.get("routed").flag(false)
+                        + (!reaches && check.routed()
                                 ? " directly, but through its route at edge, which is open to all teams."
                                 : "."));
         Table table = new Table("TO", "NODE", "ADDRESS", "REACHED", "WHY");
-        List<Json> ways = check.get("ways").items();
-        ways.forEach(way -> table.row(
-                way.get("to").text(""),
-                way.get("node").text(""),
-                way.get("address").text(""),
-                way.get("reaches").flag(false) ? "yes" : "no",
-                way.get("reason").text("")));
+        List<Network.Way> ways = check.ways();
+        ways.forEach(way -> table.row(way.to(), way.node(), way.address(), way.reaches() ? "yes" : "no", way.reason()));
         table.print(terminal());
-        NetworkOutput.fixes(ways, terminal());
+        NetworkOutput.fixes(ways.stream().map(Network.Way::fix), terminal());
     }
 
     /** A virtual IP stands for the app that has it. */

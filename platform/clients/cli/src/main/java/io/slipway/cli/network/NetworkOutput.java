@@ -2,47 +2,47 @@ package io.slipway.cli.network;
 
 import io.slipway.cli.terminal.Table;
 import io.slipway.cli.terminal.Terminal;
-import io.slipway.client.json.Json;
+import io.slipway.client.Network;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What several commands print. */
 final class NetworkOutput {
     private NetworkOutput() {}
 
-    static void settings(Json status, Terminal terminal) {
-        if (status.get("containers").flag(false)) {
-            terminal.line("The container network is on: " + status.get("range").text("") + ", MTU of the hosts "
-                    + status.get("mtu").number(0)
-                    + (status.get("wireguard").flag(false) ? ", encrypted by WireGuard." : ", not encrypted."));
-        } else if (status.get("allPorts").flag(false)) {
+    static void settings(Network.Status status, Terminal terminal) {
+        if (status.containers()) {
+            terminal.line("The container network is on: " + status.range() + ", MTU of the hosts "
+                    + status.mtu()
+                    + (status.wireguard() ? ", encrypted by WireGuard." : ", not encrypted."));
+        } else if (status.allPorts()) {
             terminal.line("This is 'slipway up': short names have all ports, and teams cannot be closed.");
         } else {
             terminal.line("The container network is off."
-                    + (status.get("agents").number(0) > 0
+                    + (status.agents() > 0
                             ? " Its tunnel stays until the last container with an address has ended."
                             : ""));
         }
         terminal.line(teams(status));
-        if (status.get("containers").flag(false)) {
+        if (status.containers()) {
             terminal.line(ports(status));
         }
-        if (!status.get("trusted").items().isEmpty()) {
-            terminal.line("These count as nodes: "
-                    + String.join(", ", status.get("trusted").texts()) + ".");
+        if (!status.trusted().isEmpty()) {
+            terminal.line("These count as nodes: " + String.join(", ", status.trusted()) + ".");
         }
     }
 
-    static String teams(Json status) {
-        return switch (status.get("teams").text("")) {
+    static String teams(Network.Status status) {
+        return switch (status.teams()) {
             case "closed" -> "Teams are closed.";
             case "report" -> "Teams are open; 'slipway network refused' lists what closing them would refuse.";
             default -> "Teams are open: every task can connect to every other.";
         };
     }
 
-    private static String ports(Json status) {
-        List<String> open = status.get("openPorts").texts();
-        return switch (status.get("ports").text("")) {
+    private static String ports(Network.Status status) {
+        List<String> open = status.openPorts();
+        return switch (status.ports()) {
             case "closed" ->
                 "The ports of tasks are closed to machines outside"
                         + (open.isEmpty() ? "." : ", apart from " + String.join(", ", open) + ".");
@@ -51,33 +51,25 @@ final class NetworkOutput {
         };
     }
 
-    static void warnings(Json status, Terminal terminal) {
-        status.get("warnings").texts().forEach(warning -> terminal.note("slipway: warning: " + warning + "."));
+    static void warnings(Network.Status status, Terminal terminal) {
+        status.warnings().forEach(warning -> terminal.note("slipway: warning: " + warning + "."));
     }
 
-    static void shares(List<Json> shares, Terminal terminal) {
+    static void shares(List<Network.Share> shares, Terminal terminal) {
         Table table = new Table("SHARED", "WITH", "PORTS", "BY");
         shares.forEach(share -> table.row(
-                share.get("path").text(""),
-                share.get("with").text(""),
-                share.get("ports").items().isEmpty()
-                        ? "all"
-                        : String.join(",", share.get("ports").texts()),
-                (share.get("byLabel").flag(false) ? "definition" : "command")
-                        + (share.get("inEffect").flag(true)
-                                ? ""
-                                : "; no effect, because it meant a team that was removed")));
+                share.path(),
+                share.with(),
+                share.ports().isEmpty() ? "all" : String.join(",", share.ports()),
+                (share.byLabel() ? "definition" : "command")
+                        + (share.inEffect() ? "" : "; no effect, because it meant a team that was removed")));
         if (!shares.isEmpty()) {
             table.print(terminal);
         }
     }
 
-    static void fixes(List<Json> refused, Terminal terminal) {
-        List<String> fixes = refused.stream()
-                .map(one -> one.get("fix").text(""))
-                .filter(fix -> !fix.isEmpty())
-                .distinct()
-                .toList();
+    static void fixes(Stream<String> commands, Terminal terminal) {
+        List<String> fixes = commands.filter(fix -> !fix.isEmpty()).distinct().toList();
         if (!fixes.isEmpty()) {
             terminal.line("The team that owns the service can allow that:");
             fixes.forEach(fix ->

@@ -3,7 +3,7 @@ package io.slipway.cli.network;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
-import io.slipway.client.json.Json;
+import io.slipway.client.Network;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -19,35 +19,33 @@ final class NetworkRefused extends ApiCommand {
 
     @Override
     protected void run() {
-        Json found = client().network().refusals();
+        Network.Refusals found = client().network().refusals();
         if (json()) {
-            terminal().json(found);
+            terminal().json(found.json());
             return;
         }
-        found.get("unanswered")
-                .texts()
+        found.unanswered()
                 .forEach(host -> terminal()
                         .note("slipway: warning: the agent on " + host
                                 + " does not answer, so its connections are missing."));
-        List<Json> refusals = found.get("refusals").items();
+        List<Network.Refused> refusals = found.refusals();
         terminal().line(heading(found, refusals.isEmpty()));
         Table table = new Table("FROM", "SOURCE", "TO", "PORT", "NODE", "LAST");
         refusals.forEach(one -> table.row(
-                one.get("from").text(""),
-                one.get("source").text(""),
-                one.get("to").text(""),
-                one.get("port").number(0) + "/" + one.get("protocol").text(""),
-                one.get("node").text(""),
-                one.get("last").text("").replaceFirst("\\.[0-9]+", "")));
+                one.from(),
+                one.source(),
+                one.to(),
+                one.port() + "/" + one.protocol(),
+                one.node(),
+                one.last().toString().replaceFirst("\\.[0-9]+", "")));
         if (!refusals.isEmpty()) {
             table.print(terminal());
         }
-        NetworkOutput.fixes(refusals, terminal());
+        NetworkOutput.fixes(refusals.stream().map(Network.Refused::fix), terminal());
     }
 
-    private static String heading(Json found, boolean none) {
-        List<String> modes =
-                List.of(found.get("teams").text(""), found.get("ports").text(""));
+    private static String heading(Network.Refusals found, boolean none) {
+        List<String> modes = List.of(found.teams(), found.ports());
         if (modes.contains("report") && modes.contains("closed")) {
             return none ? "No connection was refused, or would be." : "These connections were refused, or would be:";
         } else if (modes.contains("report")) {

@@ -2,7 +2,7 @@ package io.slipway.cli.network;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Network;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -49,24 +49,24 @@ final class NetworkShare extends ApiCommand {
     @Override
     protected void run() {
 
-        Json status = remove
+        Network.Status status = remove
                 ? client().network().unshare(path, with, ports)
                 : client().network().share(path, with, ports);
         NetworkOutput.warnings(status, terminal());
         if (json()) {
-            terminal().json(status);
+            terminal().json(status.json());
             return;
         }
         String own = ("/" + path + "/").replaceAll("/+", "/");
-        List<Json> shares = status.get("shares").items().stream()
+        List<Network.Share> shares = status.shares().stream()
                 .filter(share -> {
-                    String other = share.get("path").text("") + "/";
+                    String other = share.path() + "/";
                     return own.startsWith(other) || other.startsWith(own);
                 })
                 .toList();
         terminal().line(shares.isEmpty() ? path + " is not shared." : "These shares now apply to " + path + ":");
         NetworkOutput.shares(shares, terminal());
-        if (!status.get("teams").text("").equals("closed")) {
+        if (!status.teams().equals("closed")) {
             terminal().line(NetworkOutput.teams(status));
         }
     }

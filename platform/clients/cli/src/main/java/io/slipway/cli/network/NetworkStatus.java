@@ -3,6 +3,7 @@ package io.slipway.cli.network;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Network;
 import io.slipway.client.json.Json;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -24,31 +25,29 @@ final class NetworkStatus extends ApiCommand {
 
     @Override
     protected void run() {
-        Json status = client().network().status();
-        List<Json> nodes =
-                status.get("agents").number(0) > 0 || status.get("containers").flag(false)
-                        ? client().network().nodes(true).get("nodes").items()
-                        : List.of();
-        broken = nodes.stream().anyMatch(node -> !node.get("problems").items().isEmpty());
+        Network.Status status = client().network().status();
+        List<Network.Agent> nodes =
+                status.agents() > 0 || status.containers() ? client().network().nodes(true) : List.of();
+        broken = nodes.stream().anyMatch(node -> !node.problems().isEmpty());
         if (json()) {
-            terminal().json(status.with("nodes", Json.array(nodes)));
+            terminal().json(status.json().with("nodes", Json.records(nodes)));
             return;
         }
         NetworkOutput.settings(status, terminal());
         Table table = new Table("NODE", "SUBNET", "CONTAINERS", "STATE");
-        for (Json node : nodes) {
-            List<String> problems = node.get("problems").texts();
+        for (Network.Agent node : nodes) {
+            List<String> problems = node.problems();
             table.row(
-                    node.get("host").text(""),
-                    node.get("subnet").text(""),
-                    String.valueOf(node.get("containers").number(0)),
-                    !problems.isEmpty() ? "broken" : node.get("current").flag(false) ? "works" : "changing");
+                    node.host(),
+                    node.subnet(),
+                    String.valueOf(node.containers()),
+                    !problems.isEmpty() ? "broken" : node.current() ? "works" : "changing");
             problems.forEach(problem -> table.detail("  " + problem));
         }
         if (!nodes.isEmpty()) {
             table.print(terminal());
         }
-        NetworkOutput.shares(status.get("shares").items(), terminal());
+        NetworkOutput.shares(status.shares(), terminal());
     }
 
     @Override

@@ -2,8 +2,9 @@ package io.slipway.cli.network;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Network;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,15 +15,15 @@ abstract class NetworkSwitch extends ApiCommand {
         super(context);
     }
 
-    abstract Json change();
+    abstract Network.Update change();
 
     @Override
     protected final void run() {
         terminal().note("Waiting for the agents...");
-        Json status = client().network().change(change());
+        Network.Status status = client().network().change(change());
         NetworkOutput.warnings(status, terminal());
         if (json()) {
-            terminal().json(status);
+            terminal().json(status.json());
         } else {
             NetworkOutput.settings(status, terminal());
         }
@@ -68,20 +69,20 @@ abstract class NetworkSwitch extends ApiCommand {
         }
 
         @Override
-        Json change() {
-            return Json.object()
-                    .with("containers", true)
-                    .with("force", force)
-                    .with("range", range == null ? Json.MISSING : Json.of(range))
-                    .with("mtu", mtu == null ? Json.MISSING : Json.of(mtu.longValue()))
-                    .with("wireguard", wireguard == null ? Json.MISSING : Json.of(wireguard.booleanValue()))
-                    .with(
-                            "trusted",
-                            trusted == null
-                                    ? Json.MISSING
-                                    : Json.texts(trusted.stream()
-                                            .filter(one -> !one.equals("none"))
-                                            .toList()));
+        Network.Update change() {
+            return new Network.Update(
+                    Optional.of(true),
+                    Optional.empty(),
+                    Optional.ofNullable(range),
+                    Optional.ofNullable(mtu),
+                    Optional.ofNullable(wireguard),
+                    Optional.ofNullable(trusted)
+                            .map(all -> all.stream()
+                                    .filter(one -> !one.equals("none"))
+                                    .toList()),
+                    Optional.empty(),
+                    Optional.empty(),
+                    force);
         }
     }
 
@@ -99,8 +100,8 @@ abstract class NetworkSwitch extends ApiCommand {
         }
 
         @Override
-        Json change() {
-            return Json.object().with("containers", false).with("force", force);
+        Network.Update change() {
+            return Network.Update.ofModes(Optional.of(false), Optional.empty(), Optional.empty(), force);
         }
     }
 
@@ -113,8 +114,12 @@ abstract class NetworkSwitch extends ApiCommand {
             super(context);
         }
 
-        Json to(String mode) {
-            return Json.object().with(ports ? "ports" : "teams", mode);
+        Network.Update to(String mode, boolean force) {
+            return Network.Update.ofModes(
+                    Optional.empty(),
+                    Optional.of(mode).filter(_ -> !ports),
+                    Optional.of(mode).filter(_ -> ports),
+                    force);
         }
     }
 
@@ -130,8 +135,8 @@ abstract class NetworkSwitch extends ApiCommand {
         }
 
         @Override
-        Json change() {
-            return to("report");
+        Network.Update change() {
+            return to("report", false);
         }
     }
 
@@ -151,8 +156,8 @@ abstract class NetworkSwitch extends ApiCommand {
         }
 
         @Override
-        Json change() {
-            return to("closed").with("force", force);
+        Network.Update change() {
+            return to("closed", force);
         }
     }
 
@@ -168,8 +173,8 @@ abstract class NetworkSwitch extends ApiCommand {
         }
 
         @Override
-        Json change() {
-            return to("open");
+        Network.Update change() {
+            return to("open", false);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.About;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.Packages;
@@ -217,7 +218,8 @@ final class PackageInstall extends ApiCommand {
     }
 
     private boolean givesNoTokens() {
-        return client().hasFeature("auth") && !client().hasFeature("tls") && !client().hasFeature("task_tokens");
+        About.Features cluster = client().about().features();
+        return cluster.auth() && !cluster.tls() && !cluster.taskTokens().orElse(false);
     }
 
     /** A question that is only asked for a warning must not fail the command. */

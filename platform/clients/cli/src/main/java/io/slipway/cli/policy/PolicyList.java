@@ -2,7 +2,7 @@ package io.slipway.cli.policy;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Policies;
 import picocli.CommandLine.Command;
 
 /** Lists the paths with a policy. */
@@ -18,15 +18,13 @@ final class PolicyList extends ApiCommand {
 
     @Override
     protected void run() {
-        Json all = client().policies().list();
+        Policies.Listing all = client().policies().list();
         if (json()) {
-            terminal().json(all);
+            terminal().json(all.json());
             return;
         }
-        terminal().line(PolicyOutput.mode(all.get("enforce").flag(false)));
-        terminal()
-                .line("Definitions of other teams are "
-                        + (all.get("hideDefinitions").flag(false) ? "hidden." : "visible."));
-        PolicyOutput.rules(all.get("policies"), terminal());
+        terminal().line(PolicyOutput.mode(all.enforce()));
+        terminal().line("Definitions of other teams are " + (all.hideDefinitions() ? "hidden." : "visible."));
+        PolicyOutput.rules(all.policies(), terminal());
     }
 }

@@ -2,8 +2,9 @@ package io.slipway.cli.policy;
 
 import io.slipway.cli.terminal.Table;
 import io.slipway.cli.terminal.Terminal;
+import io.slipway.client.Policies;
 import io.slipway.client.PolicyReport;
-import io.slipway.client.json.Json;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** What several commands print. */
@@ -16,21 +17,18 @@ final class PolicyOutput {
                 : "Policies are only reported; 'slipway policy enforce' enforces them.";
     }
 
-    static void rules(Json policies, Terminal terminal) {
-        if (policies.items().isEmpty()) {
+    static void rules(List<Policies.Policy> policies, Terminal terminal) {
+        if (policies.isEmpty()) {
             terminal.line("There are no rules, so the baseline holds for teams and for the paths of developers.");
             return;
         }
         Table table = new Table("PATH", "CONFINED", "STORAGE", "RULES (FIRST MATCH COUNTS)");
-        for (Json policy : policies.items()) {
-            String rules = policy.get("rules").items().stream()
-                    .map(rule -> (rule.get("allow").flag(false) ? "allow " : "deny ")
-                            + rule.get("permit").text(""))
-                    .collect(Collectors.joining(", "));
+        for (Policies.Policy policy : policies) {
+            String rules = policy.rules().stream().map(Policies.Rule::text).collect(Collectors.joining(", "));
             table.row(
-                    policy.get("path").text(""),
-                    policy.get("confined").flag(false) ? "yes" : "no",
-                    policy.get("storageMb").number(0) + " MB",
+                    policy.path(),
+                    policy.confined() ? "yes" : "no",
+                    policy.storageMb() + " MB",
                     rules.isEmpty() ? "-" : rules);
         }
         table.print(terminal);
@@ -42,8 +40,11 @@ final class PolicyOutput {
             terminal.line(heading);
         }
         for (PolicyReport.Refused workload : report.refused()) {
-            terminal.line(
-                    "  " + workload.kind() + " " + workload.path() + " (" + String.join(", ", workload.wishes()) + ")");
+            terminal.line("  " + workload.kind() + " " + workload.path() + " ("
+                    + workload.wishes().stream()
+                            .map(one -> one.field() + ": " + one.permit())
+                            .collect(Collectors.joining(", "))
+                    + ")");
             terminal.line("    " + workload.command());
         }
         if (!report.names().isEmpty()) {
@@ -53,7 +54,7 @@ final class PolicyOutput {
         if (!report.isolated().isEmpty()) {
             terminal.line(
                     "Under enforced policies the next tasks of these are isolated, and their processes are not root:");
-            report.isolated().forEach(workload -> terminal.line("  " + workload));
+            report.isolated().forEach(workload -> terminal.line("  " + workload.kind() + " " + workload.path()));
             terminal.line("Running tasks stay as they are. Restart them while you watch, with 'slipway app restart'.");
         }
     }

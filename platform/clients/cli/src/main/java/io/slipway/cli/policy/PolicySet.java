@@ -55,7 +55,7 @@ final class PolicySet extends ApiCommand {
             done.add("Definitions of other teams are " + (hide ? "hidden." : "visible."));
         }
         if (json()) {
-            terminal().json(client().policies().list());
+            terminal().json(client().policies().list().json());
         } else {
             done.forEach(terminal()::line);
         }

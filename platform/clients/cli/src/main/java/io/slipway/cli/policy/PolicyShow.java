@@ -3,7 +3,7 @@ package io.slipway.cli.policy;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
-import io.slipway.client.json.Json;
+import io.slipway.client.Policies;
 import java.util.LinkedHashMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -24,26 +24,24 @@ final class PolicyShow extends ApiCommand {
 
     @Override
     protected void run() {
-        Json policy = client().policies().show(path);
+        Policies.Effective policy = client().policies().show(path);
         if (json()) {
-            terminal().json(policy);
+            terminal().json(policy.json());
             return;
         }
-        terminal().line(PolicyOutput.mode(policy.get("enforce").flag(false)));
+        terminal().line(PolicyOutput.mode(policy.enforce()));
         terminal()
-                .line(policy.get("path").text("")
-                        + (policy.get("confined").flag(false)
+                .line(policy.path()
+                        + (policy.confined()
                                 ? " is confined: its processes run as "
-                                        + policy.get("user").text("a user of its own") + "."
+                                        + policy.user().orElse("a user of its own") + "."
                                 : " is not confined: workloads that are there now get all they ask for."));
-        terminal()
-                .line("Storage for definitions and secrets: "
-                        + policy.get("storageMb").number(0) + " MB.");
+        terminal().line("Storage for definitions and secrets: " + policy.storageMb() + " MB.");
         terminal().line("");
-        PolicyOutput.rules(policy.get("policies"), terminal());
+        PolicyOutput.rules(policy.policies(), terminal());
         terminal().line("");
         Table baseline = new Table("BASELINE ALLOWS", "VALUES");
-        policy.get("baseline").texts().stream()
+        policy.baseline().stream()
                 .map(permit -> permit.split("=", 2))
                 .collect(Collectors.toMap(
                         parts -> parts[0],

@@ -3,7 +3,6 @@ package io.slipway.cli.release;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Release;
-import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.JobProgress;
 import io.slipway.deploy.watch.ReleaseProgress;
 import io.slipway.runtime.text.EscapedText;
@@ -36,11 +35,9 @@ final class ReleaseShow extends ApiCommand {
         terminal()
                 .line("Release " + release.id() + ", " + release.state() + " for "
                         + Format.since(release.since(), now()));
-        for (Json app : release.json().get("apps").items()) {
-            String before = app.get("versionBefore").text("");
-            terminal()
-                    .line("  " + app.get("id").text("") + "  " + (before.isEmpty() ? "new" : before) + " -> "
-                            + app.get("version").text(""));
+        for (Release.AppStatus app : release.appStatus()) {
+            String before = app.versionBefore().orElse("");
+            terminal().line("  " + app.id() + "  " + (before.isEmpty() ? "new" : before) + " -> " + app.version());
         }
         for (Release.JobStatus job : release.jobs()) {
             terminal().line("  job          " + EscapedText.line(JobProgress.describe(job)));
@@ -55,10 +52,10 @@ final class ReleaseShow extends ApiCommand {
     }
 
     private void show(Release release, Release.Stage stage) {
-        terminal().line("  strategy     " + release.json().get("strategy").text(""));
+        terminal().line("  strategy     " + release.strategy());
         if (release.state().equals(Release.DEPLOYING) && !release.awaitsJobs()) {
             terminal()
-                    .line("  stage        " + ReleaseProgress.stage(stage) + ", for "
+                    .line("  stage        " + ReleaseProgress.stage(release, stage) + ", for "
                             + Format.since(stage.since(), now()));
             release.apps().stream()
                     .limit(APPS_COUNTED)

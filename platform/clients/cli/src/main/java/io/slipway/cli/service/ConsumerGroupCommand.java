@@ -2,12 +2,15 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Kafka;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -38,8 +41,8 @@ final class ConsumerGroupCommand extends PartCommand {
                     : Map.of("group-hex", HexFormat.of().formatHex(group.getBytes(StandardCharsets.UTF_8)));
         }
 
-        static String cell(Json row, String number) {
-            return row.get(number).number().map(String::valueOf).orElse("-");
+        static String cell(Optional<Long> offset) {
+            return offset.map(String::valueOf).orElse("-");
         }
     }
 
@@ -56,20 +59,21 @@ final class ConsumerGroupCommand extends PartCommand {
 
         @Override
         void run(StatefulService service) {
-            Json groups = service.report("groups", Map.of()).get("groups");
+            List<Kafka.Group> groups =
+                    service.report("groups", Map.of(), Kafka.Groups.class).groups();
             if (json()) {
-                terminal().json(groups);
-            } else if (groups.items().isEmpty()) {
+                terminal().json(Json.records(groups));
+            } else if (groups.isEmpty()) {
                 terminal().line(name() + " has no consumer groups.");
             } else {
                 Table table = new Table("GROUP", "STATE", "MEMBERS", "LAG", "TOPICS");
-                for (Json group : groups.items()) {
+                for (Kafka.Group group : groups) {
                     table.row(
-                            group.get("name").text(""),
-                            group.get("state").text(""),
-                            cell(group, "members"),
-                            cell(group, "lag"),
-                            String.join(",", group.get("topics").texts()));
+                            group.name(),
+                            group.state(),
+                            String.valueOf(group.members()),
+                            String.valueOf(group.lag()),
+                            String.join(",", group.topics()));
                 }
                 table.print(terminal());
             }
@@ -91,25 +95,27 @@ final class ConsumerGroupCommand extends PartCommand {
 
         @Override
         void run(StatefulService service) {
-            Json found = service.report("group", naming(group));
+            Kafka.GroupDetails found = service.report("group", naming(group), Kafka.GroupDetails.class);
             if (json()) {
-                terminal().json(found);
+                terminal().json(found.json());
                 return;
             }
             terminal()
-                    .line(group + ": " + found.get("state").text("") + ", "
-                            + Format.count(found.get("members").number(0), "member") + ", lag " + cell(found, "lag"));
+                    .line(group + ": " + found.group().state() + ", "
+                            + Format.count(found.group().members(), "member") + ", lag "
+                            + found.group().lag());
             Table table = new Table("TOPIC", "PARTITION", "START", "OFFSET", "END", "LAG", "CLIENT", "HOST");
-            for (Json one : found.get("partitions").items()) {
+            for (Kafka.Assignment one : found.partitions()) {
+                Kafka.Range range = one.position().range();
                 table.row(
-                        one.get("topic").text(""),
-                        cell(one, "partition"),
-                        cell(one, "start"),
-                        cell(one, "offset"),
-                        cell(one, "end"),
-                        cell(one, "lag"),
-                        one.at("member", "client").text("-"),
-                        one.at("member", "host").text("-"));
+                        range.topic(),
+                        String.valueOf(range.partition()),
+                        String.valueOf(range.start()),
+                        cell(one.position().offset()),
+                        String.valueOf(range.end()),
+                        String.valueOf(one.position().lag()),
+                        one.member().map(Kafka.Member::client).orElse("-"),
+                        one.member().map(Kafka.Member::host).orElse("-"));
             }
             table.print(terminal());
         }

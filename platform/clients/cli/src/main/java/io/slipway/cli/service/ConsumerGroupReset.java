@@ -4,8 +4,8 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Kafka;
 import io.slipway.client.StatefulService;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -60,9 +60,9 @@ final class ConsumerGroupReset extends ConsumerGroupCommand.Call {
 
     @Override
     void run(StatefulService service) {
-        Json preview = service.report("group-reset", question());
-        List<Json> moves = preview.get("partitions").items();
-        long members = preview.get("members").number(0);
+        Kafka.ResetPlan preview = service.report("group-reset", question(), Kafka.ResetPlan.class);
+        List<Kafka.Move> moves = preview.partitions();
+        long members = preview.members();
         if (members > 0 && !dryRun) {
             throw new CommandException("the group " + group + " is active, with " + Format.count(members, "member")
                     + "; stop its consumers first. 'slipway service " + name() + " group show " + group
@@ -71,18 +71,18 @@ final class ConsumerGroupReset extends ConsumerGroupCommand.Call {
         if (!json()) {
             show(moves);
         } else if (dryRun) {
-            terminal().json(preview);
+            terminal().json(preview.json());
         }
         if (dryRun) {
             return;
         }
         consent.require(context(), () -> "Reset the group " + group + "?", "nothing was reset");
         Map<String, String> parameters = new LinkedHashMap<>(naming(group));
-        parameters.put("topic", preview.get("topic").text(""));
+        parameters.put("topic", preview.topic());
         parameters.put(
                 "offsets",
                 moves.stream()
-                        .map(one -> cell(one, "partition") + "=" + cell(one, "newOffset"))
+                        .map(one -> one.position().range().partition() + "=" + one.newOffset())
                         .collect(Collectors.joining(",")));
         change(service, "group-reset", parameters, "the group " + group);
     }
@@ -117,16 +117,16 @@ final class ConsumerGroupReset extends ConsumerGroupCommand.Call {
         }
     }
 
-    private void show(List<Json> moves) {
+    private void show(List<Kafka.Move> moves) {
         Table table = new Table("TOPIC", "PARTITION", "OFFSET", "NEW OFFSET", "READ AGAIN", "SKIPPED");
-        for (Json one : moves) {
+        for (Kafka.Move one : moves) {
             table.row(
-                    one.get("topic").text(""),
-                    cell(one, "partition"),
-                    cell(one, "offset"),
-                    cell(one, "newOffset"),
-                    cell(one, "repeated"),
-                    cell(one, "skipped"));
+                    one.position().range().topic(),
+                    String.valueOf(one.position().range().partition()),
+                    cell(one.position().offset()),
+                    String.valueOf(one.newOffset()),
+                    String.valueOf(one.repeated()),
+                    String.valueOf(one.skipped()));
         }
         table.print(terminal());
     }

@@ -3,8 +3,8 @@ package io.slipway.cli.service;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Kafka;
 import io.slipway.client.StatefulService;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -32,23 +32,23 @@ final class ServiceControllers extends NodeCall {
 
     @Override
     void run(StatefulService service) {
-        Json quorum = service.report("controllers", Map.of());
+        Kafka.Quorum quorum = service.report("controllers", Map.of(), Kafka.Quorum.class);
         if (json()) {
-            terminal().json(quorum);
+            terminal().json(quorum.json());
             return;
         }
         Table table = new Table("NODE", "ROLE", "ADDRESS", "RECORDS BEHIND", "UP TO DATE");
-        for (Json member : quorum.get("controllers").items()) {
-            boolean current = member.get("lagMs").number(0) < MAX_LAG_MS;
+        for (Kafka.Controller member : quorum.controllers()) {
+            boolean current = member.lagMs() < MAX_LAG_MS;
             table.row(
-                    Format.number(member.get("id").number(0)),
-                    member.get("role").text(""),
-                    member.get("address").text(""),
-                    Format.number(member.get("recordsBehind").number(0)),
+                    Format.number(member.id()),
+                    member.role(),
+                    member.address(),
+                    Format.number(member.recordsBehind()),
                     State.of(current, current ? "yes" : "no"));
         }
         table.print(terminal());
-        if (quorum.get("quorum").text("").equals("static")) {
+        if (quorum.quorum().equals("static")) {
             terminal()
                     .line("The quorum is static: its members cannot change. 'slipway service " + name()
                             + " plan start migrate-quorum' makes it dynamic.");

@@ -2,8 +2,8 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.Kafka;
 import io.slipway.client.StatefulService;
-import io.slipway.client.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +34,8 @@ final class TopicChanges {
         }
 
         /** @throws io.slipway.client.ClientException if there is no such topic */
-        static Json find(StatefulService service, String topic) {
-            return service.report("topic", Map.of("topic", topic));
+        static Kafka.Topic find(StatefulService service, String topic) {
+            return service.report("topic", Map.of("topic", topic), Kafka.Topic.class);
         }
 
         /** Adds the values besides the name of the topic. */
@@ -191,7 +191,7 @@ final class TopicChanges {
 
         @Override
         void check(StatefulService service, String topic) {
-            Json found = find(service, topic);
+            Kafka.Topic found = find(service, topic);
             guard().deletingFrom("/" + name().replaceFirst("^/", ""));
             consent.require(
                     context(),

@@ -2,8 +2,9 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Kafka;
 import io.slipway.client.StatefulService;
-import io.slipway.client.json.Json;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -25,27 +26,26 @@ final class TopicDescribe extends TopicCall {
 
     @Override
     void run(StatefulService service) {
-        Json found = service.report("topic", Map.of("topic", topic));
+        Kafka.Topic found = service.report("topic", Map.of("topic", topic), Kafka.Topic.class);
         if (json()) {
-            terminal().json(found);
+            terminal().json(found.json());
             return;
         }
         terminal()
-                .line(topic + ", " + TopicList.size(found) + " in "
-                        + found.get("replicas").number(0) + " replicas of each partition");
-        found.get("config").fields().forEach((name, value) -> terminal().line("  " + name + "=" + value.text("")));
+                .line(topic + ", " + TopicList.size(found) + " in " + found.replicas() + " replicas of each partition");
+        found.config().forEach((name, value) -> terminal().line("  " + name + "=" + value));
         Table table = new Table("PARTITION", "LEADER", "REPLICAS", "IN SYNC");
-        for (Json partition : found.get("partitionList").items()) {
+        for (Kafka.Partition partition : found.partitionList()) {
             table.row(
-                    partition.get("partition").toString(),
-                    partition.get("leader").toString(),
-                    ids(partition.get("replicas")),
-                    ids(partition.get("inSync")));
+                    String.valueOf(partition.partition()),
+                    String.valueOf(partition.leader()),
+                    ids(partition.replicas()),
+                    ids(partition.inSync()));
         }
         table.print(terminal());
     }
 
-    private static String ids(Json nodes) {
-        return nodes.items().stream().map(Json::toString).collect(Collectors.joining(","));
+    private static String ids(List<Integer> nodes) {
+        return nodes.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

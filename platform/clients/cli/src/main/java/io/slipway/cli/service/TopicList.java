@@ -3,6 +3,7 @@ package io.slipway.cli.service;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Kafka;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
@@ -30,11 +31,11 @@ final class TopicList extends TopicCall {
 
     @Override
     void run(StatefulService service) {
-        List<Json> topics = service.report("topics", Map.of()).get("topics").items().stream()
-                .filter(topic -> all || !topic.get("internal").flag(false))
+        List<Kafka.Topic> topics = service.report("topics", Map.of(), Kafka.Topics.class).topics().stream()
+                .filter(topic -> all || !topic.internal())
                 .toList();
         if (json()) {
-            terminal().json(Json.array(topics));
+            terminal().json(Json.records(topics));
             return;
         }
         if (topics.isEmpty()) {
@@ -42,19 +43,19 @@ final class TopicList extends TopicCall {
             return;
         }
         Table table = new Table("TOPIC", "PARTITIONS", "REPLICAS", "SIZE", "IN SYNC");
-        for (Json topic : topics) {
-            long behind = topic.get("notInSync").number(0);
+        for (Kafka.Topic topic : topics) {
+            long behind = topic.notInSync();
             table.row(
-                    topic.get("name").text(""),
-                    Format.number(topic.get("partitions").number(0)),
-                    Format.number(topic.get("replicas").number(0)),
+                    topic.name(),
+                    Format.number(topic.partitions()),
+                    Format.number(topic.replicas()),
                     size(topic),
                     State.of(behind == 0, behind == 0 ? "yes" : "no, " + Format.count(behind, "partition")));
         }
         table.print(terminal());
     }
 
-    static String size(Json topic) {
-        return Format.mebibytes(topic.get("bytes").decimal(0) / MEBIBYTE);
+    static String size(Kafka.Topic topic) {
+        return Format.mebibytes(topic.bytes() / MEBIBYTE);
     }
 }

@@ -2,8 +2,10 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Kafka;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -29,18 +31,15 @@ final class TopicOffsets extends PartCall {
 
     @Override
     void run(StatefulService service) {
-        Json partitions =
-                service.report("topic-offsets", Map.of("topic", topic)).get("partitions");
+        List<Kafka.Range> partitions = service.report("topic-offsets", Map.of("topic", topic), Kafka.Offsets.class)
+                .partitions();
         if (json()) {
-            terminal().json(partitions);
+            terminal().json(Json.records(partitions));
             return;
         }
         Table table = new Table("PARTITION", "START", "END");
-        for (Json one : partitions.items()) {
-            table.row(
-                    one.get("partition").toString(),
-                    one.get("start").toString(),
-                    one.get("end").toString());
+        for (Kafka.Range one : partitions) {
+            table.row(String.valueOf(one.partition()), String.valueOf(one.start()), String.valueOf(one.end()));
         }
         table.print(terminal());
     }

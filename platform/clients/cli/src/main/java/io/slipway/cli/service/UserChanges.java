@@ -41,8 +41,7 @@ final class UserChanges {
         }
 
         static boolean exists(StatefulService service, String user) {
-            return service.report("users", Map.of()).get("users").items().stream()
-                    .anyMatch(each -> each.get("name").text("").equals(user));
+            return service.users().stream().anyMatch(each -> each.name().equals(user));
         }
 
         /** A plan that fails would count as a fault of the service until the next one. */

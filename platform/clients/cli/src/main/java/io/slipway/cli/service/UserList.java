@@ -2,11 +2,11 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.ServiceUser;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 
 /** Lists the users. */
@@ -23,29 +23,29 @@ final class UserList extends UserCall {
 
     @Override
     void run(StatefulService service) {
-        List<Json> users = service.report("users", Map.of()).get("users").items();
+        List<ServiceUser> users = service.users();
         if (json()) {
-            terminal().json(Json.array(users));
+            terminal().json(Json.records(users));
             return;
         }
         Table table = new Table("USER", "READS", "WRITES", "GROUPS", "LIMITS");
-        for (Json user : users) {
-            Json access = user.get("authorization");
-            boolean all = access.get("superUser").flag(false);
+        for (ServiceUser user : users) {
+            ServiceUser.Authorization access = user.authorization();
+            boolean all = access.superUser();
             table.row(
-                    user.get("name").text(""),
-                    all ? "everything" : String.join(",", access.get("read").texts()),
-                    all ? "everything" : String.join(",", access.get("write").texts()),
-                    all ? "all" : String.join(",", access.get("groups").texts()),
-                    limits(user.get("quotas")));
+                    user.name(),
+                    all ? "everything" : String.join(",", access.read()),
+                    all ? "everything" : String.join(",", access.write()),
+                    all ? "all" : String.join(",", access.groups().orElse(List.of())),
+                    limits(user.rates()));
         }
         table.print(terminal());
     }
 
-    private static String limits(Json quotas) {
+    private static String limits(ServiceUser.Rates quotas) {
         List<String> limits = new ArrayList<>();
-        long writes = quotas.get("producerByteRate").number(0);
-        long reads = quotas.get("consumerByteRate").number(0);
+        long writes = quotas.producerByteRate();
+        long reads = quotas.consumerByteRate();
         if (writes > 0) {
             limits.add("writes " + writes + " bytes/s");
         }

@@ -1,15 +1,15 @@
 package io.slipway.cli.spark;
 
 import io.slipway.cli.terminal.State;
-import io.slipway.client.json.Json;
+import io.slipway.client.Spark;
 import java.util.Set;
 
 /** The state of a driver, as the service names it. */
 record DriverState(String name) {
     private static final Set<String> ENDED = Set.of("finished", "failed", "killed");
 
-    static DriverState of(Json driver) {
-        return new DriverState(driver.get("state").text("unknown"));
+    static DriverState of(Spark.Driver driver) {
+        return new DriverState(driver.state());
     }
 
     boolean ended() {

@@ -5,9 +5,9 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
 import io.slipway.client.Spark;
-import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** A command for the Spark service. */
@@ -59,19 +59,13 @@ abstract class ServiceCommand extends ApiCommand {
     }
 
     /** The item with this id, or whose id begins with it if there is only one. */
-    static Optional<Json> find(Json items, String id) {
-        List<Json> found = items.items().stream()
-                .filter(one -> one.get("id").text("").startsWith(id))
-                .toList();
+    static <T> Optional<T> find(List<T> items, Function<T, String> idOf, String id) {
+        List<T> found =
+                items.stream().filter(one -> idOf.apply(one).startsWith(id)).toList();
         return found.stream()
-                .filter(one -> one.get("id").text("").equals(id))
+                .filter(one -> idOf.apply(one).equals(id))
                 .findFirst()
                 .or(() -> found.size() == 1 && !id.isEmpty() ? Optional.of(found.get(0)) : Optional.empty());
-    }
-
-    /** Whether a field has a value. */
-    static boolean isPresent(Json field) {
-        return !field.isMissing() && !field.equals(Json.NULL);
     }
 
     static CommandException unknown(String id) {

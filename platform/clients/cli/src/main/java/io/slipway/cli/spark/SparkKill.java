@@ -23,20 +23,19 @@ final class SparkKill extends ServiceCommand {
 
     @Override
     void run(Spark spark) {
-        Optional<Json> driver = find(spark.drivers(), id);
+        Optional<Spark.Driver> driver = find(spark.drivers(), Spark.Driver::id, id);
         String found;
         if (driver.isPresent()) {
-            found = driver.get().get("id").text("");
+            found = driver.get().id();
             Json answer = spark.killDriver(found);
             if (!answer.get("success").flag(false)) {
                 throw new CommandException("driver " + found + " cannot be killed: "
                         + answer.get("message").text("") + ".");
             }
         } else {
-            found = find(spark.applications(), id)
+            found = find(spark.applications(), Spark.Application::id, id)
                     .orElseThrow(() -> unknown(id))
-                    .get("id")
-                    .text("");
+                    .id();
             spark.endApplication(found);
         }
         if (json()) {

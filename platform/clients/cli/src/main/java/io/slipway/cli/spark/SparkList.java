@@ -8,6 +8,7 @@ import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -26,46 +27,51 @@ final class SparkList extends ServiceCommand {
 
     @Override
     void run(Spark spark) {
-        List<Json> drivers = new ArrayList<>(spark.drivers().items());
-        List<Json> applications = new ArrayList<>(spark.applications().items());
+        List<Spark.Driver> drivers = new ArrayList<>(spark.drivers());
+        List<Spark.Application> applications = new ArrayList<>(spark.applications());
         if (!all) {
             drivers.removeIf(driver -> DriverState.of(driver).ended());
-            applications.removeIf(application -> isPresent(application.get("ended")));
+            applications.removeIf(application -> application.ended().isPresent());
         }
         if (json()) {
             terminal()
                     .json(Json.object()
-                            .with("drivers", Json.array(drivers))
-                            .with("applications", Json.array(applications)));
+                            .with("drivers", Json.records(drivers))
+                            .with("applications", Json.records(applications)));
             return;
         }
         Table table = new Table("ID", "NAME", "STATE", "FOR", "EXECUTORS", "");
-        for (Json driver : drivers) {
-            String id = driver.get("id").text("");
-            Json application = applications.stream()
-                    .filter(one -> one.get("submission").text("").equals(id))
-                    .reduce((first, last) -> last)
-                    .orElse(Json.MISSING);
-            String message = driver.get("message").text("");
+        for (Spark.Driver driver : drivers) {
+            String id = driver.id();
+            Optional<Spark.Application> application = applications.stream()
+                    .filter(one -> one.submission().equals(Optional.of(id)))
+                    .reduce((first, last) -> last);
+            String message = driver.message();
             table.row(
                     id,
-                    driver.get("name").text(""),
+                    driver.name(),
                     DriverState.of(driver).cell(),
-                    Format.since(driver.get("since").text(""), now()),
-                    executors(application),
-                    message.isEmpty() ? application.get("reason").text("") : message);
+                    Format.since(driver.since().toString(), now()),
+                    application.map(SparkList::executors).orElse("-"),
+                    message.isEmpty()
+                            ? application.map(Spark.Application::reason).orElse("")
+                            : message);
         }
-        for (Json application : applications) {
-            if (!isPresent(application.get("submission"))) {
-                boolean ended = isPresent(application.get("ended"));
+        for (Spark.Application application : applications) {
+            if (application.submission().isEmpty()) {
+                boolean ended = application.ended().isPresent();
                 table.row(
-                        application.get("id").text(""),
-                        application.get("name").text(""),
+                        application.id(),
+                        application.name(),
                         ended ? State.pending("ended") : State.of(true, "running"),
                         Format.since(
-                                application.get(ended ? "ended" : "started").text(""), now()),
+                                application
+                                        .ended()
+                                        .orElse(application.started())
+                                        .toString(),
+                                now()),
                         executors(application),
-                        application.get("reason").text(""));
+                        application.reason());
             }
         }
         if (table.lines().size() == 1) {
@@ -75,13 +81,11 @@ final class SparkList extends ServiceCommand {
         table.print(terminal());
     }
 
-    static String executors(Json application) {
-        if (application.isMissing()) {
-            return "-";
-        }
-        long live = application.get("executors").items().stream()
-                .filter(one -> !one.get("state").text("").equals("ended"))
+    static String executors(Spark.Application application) {
+
+        long live = application.executors().stream()
+                .filter(one -> !one.state().equals("ended"))
                 .count();
-        return live + " of " + Math.max(live, application.get("wanted").number(0));
+        return live + " of " + Math.max(live, application.wanted());
     }
 }

@@ -26,83 +26,79 @@ final class SparkStatus extends ServiceCommand {
 
     @Override
     void run(Spark spark) {
-        Optional<Json> driver = find(spark.drivers(), id);
-        Json applications = spark.applications();
-        String submission = driver.map(found -> found.get("id").text("")).orElse("");
-        List<Json> own = applications.items().stream()
-                .filter(one ->
-                        driver.isPresent() && one.get("submission").text("").equals(submission))
+        Optional<Spark.Driver> driver = find(spark.drivers(), Spark.Driver::id, id);
+        List<Spark.Application> applications = spark.applications();
+        String submission = driver.map(found -> found.id()).orElse("");
+        List<Spark.Application> own = applications.stream()
+                .filter(one -> driver.isPresent() && one.submission().orElse("").equals(submission))
                 .toList();
         if (driver.isEmpty()) {
-            own = List.of(find(applications, id).orElseThrow(() -> unknown(id)));
+            own = List.of(find(applications, Spark.Application::id, id).orElseThrow(() -> unknown(id)));
         }
         if (json()) {
             terminal()
-                    .json(Json.object().with("driver", driver.orElse(Json.NULL)).with("applications", Json.array(own)));
+                    .json(Json.object()
+                            .with("driver", driver.map(Spark.Driver::json).orElse(Json.NULL))
+                            .with("applications", Json.records(own)));
             return;
         }
         driver.ifPresent(this::print);
         own.forEach(this::printApplication);
     }
 
-    private void print(Json driver) {
-        String attempt = driver.get("attempt").number(0) > 1
-                ? ", attempt " + driver.get("attempt").number(0)
-                : "";
+    private void print(Spark.Driver driver) {
+        String attempt = driver.attempt() > 1 ? ", attempt " + driver.attempt() : "";
         terminal()
-                .line("Driver " + driver.get("id").text("") + " ("
-                        + driver.get("name").text("") + ") is "
+                .line("Driver " + driver.id() + " ("
+                        + driver.name() + ") is "
                         + DriverState.of(driver).name() + " for "
-                        + Format.since(driver.get("since").text(""), now()) + attempt
-                        + (!isPresent(driver.get("host"))
-                                ? ""
-                                : " on " + driver.get("host").text("")) + ".");
-        if (!driver.get("message").text("").isEmpty()) {
-            terminal().line(driver.get("message").text(""));
+                        + Format.since(driver.since().toString(), now()) + attempt
+                        + driver.host().map(host -> " on " + host).orElse("") + ".");
+        if (!driver.message().isEmpty()) {
+            terminal().line(driver.message());
         }
     }
 
-    private void printApplication(Json application) {
-        boolean ended = isPresent(application.get("ended"));
+    private void printApplication(Spark.Application application) {
+        boolean ended = application.ended().isPresent();
         terminal()
-                .line("Application " + application.get("id").text("") + " ("
-                        + application.get("name").text("") + ") " + (ended ? "has ended" : "has")
+                .line("Application " + application.id() + " ("
+                        + application.name() + ") " + (ended ? "has ended" : "has")
                         + (ended
                                 ? ""
                                 : " " + SparkList.executors(application) + " executors, and may have "
-                                        + Format.count(
-                                                application.get("allowedCores").number(0), "core"))
+                                        + Format.count(application.allowedCores(), "core"))
                         + ".");
-        if (isPresent(application.get("priority"))) {
-            terminal().line("Priority: " + application.get("priority").number(0));
+        if (application.priority().isPresent()) {
+            terminal().line("Priority: " + application.priority().get());
         }
-        if (application.get("revocable").equals(Json.of(true))) {
+        if (application.revocable()) {
             terminal().line("Its executors run on lent resources.");
         }
-        if (!application.get("reason").text("").isEmpty()) {
-            terminal().line(application.get("reason").text(""));
+        if (!application.reason().isEmpty()) {
+            terminal().line(application.reason());
         }
-        if (isPresent(application.get("ui"))) {
+        if (application.ui().isPresent()) {
             terminal()
                     .line("UI: " + url() + "/service/" + service() + "/"
-                            + application.get("ui").text(""));
+                            + application.ui().get());
         }
         Table table = new Table("EXECUTOR", "STATE", "FOR", "NODE", "CORES", "MEMORY", "");
-        for (Json executor : application.get("executors").items()) {
+        for (Spark.Executor executor : application.executors()) {
             table.row(
-                    String.valueOf(executor.get("id").number(0)),
+                    String.valueOf(executor.id()),
                     state(executor),
-                    Format.since(executor.get("since").text(""), now()),
-                    executor.get("host").text(""),
-                    String.valueOf(executor.get("cores").number(0)),
-                    Format.mebibytes(executor.get("memoryMb").decimal(0)),
-                    executor.get("message").text(""));
+                    Format.since(executor.since().toString(), now()),
+                    executor.host(),
+                    String.valueOf(executor.cores()),
+                    Format.mebibytes(executor.memoryMb()),
+                    executor.message());
         }
         table.print(terminal());
     }
 
-    private static State state(Json executor) {
-        String state = executor.get("state").text("");
+    private static State state(Spark.Executor executor) {
+        String state = executor.state();
         return switch (state) {
             case "running" -> State.of(true, state);
             case "unreachable" -> State.of(false, state);

@@ -219,9 +219,9 @@ final class SparkSubmit extends ServiceCommand {
         Output output = new Output(spark, id, OptionalInt.empty(), "stdout");
         long attempt = 1;
         while (true) {
-            Json driver = driver(spark, id);
-            if (driver.get("attempt").number(1) != attempt) {
-                attempt = driver.get("attempt").number(1);
+            Spark.Driver driver = driver(spark, id);
+            if (driver.attempt() != attempt) {
+                attempt = driver.attempt();
                 output.restart();
             }
             if (!json()) {
@@ -236,32 +236,32 @@ final class SparkSubmit extends ServiceCommand {
         }
     }
 
-    private static Json driver(Spark spark, String id) {
-        return find(spark.drivers(), id).orElseThrow(() -> unknown(id));
+    private static Spark.Driver driver(Spark spark, String id) {
+        return find(spark.drivers(), Spark.Driver::id, id).orElseThrow(() -> unknown(id));
     }
 
-    private static Poller.Status started(Json driver) {
+    private static Poller.Status started(Spark.Driver driver) {
         DriverState state = DriverState.of(driver);
-        String id = driver.get("id").text("");
+        String id = driver.id();
         if (!state.waiting()) {
             return Poller.Status.done(
-                    "Driver " + id + " runs on " + driver.get("host").text("the cluster") + ".");
+                    "Driver " + id + " runs on " + driver.host().orElse("the cluster") + ".");
         }
-        String message = driver.get("message").text("");
+        String message = driver.message();
         return Poller.Status.pending(
                 state.name().equals("starting")
-                        ? "Driver " + id + " starts on " + driver.get("host").text("")
+                        ? "Driver " + id + " starts on " + driver.host().orElse("")
                         : "Driver " + id + " waits" + (message.isEmpty() ? "" : ": " + message));
     }
 
-    private void finish(Json driver, String id) {
+    private void finish(Spark.Driver driver, String id) {
         if (json()) {
-            terminal().json(driver);
+            terminal().json(driver.json());
         }
-        if (!driver.get("state").text("").equals("finished")) {
+        if (!driver.state().equals("finished")) {
             throw new CommandException(
                     "driver " + id + (DriverState.of(driver).failed() ? " has failed" : " was killed")
-                            + ": " + driver.get("message").text("") + ".\n'slipway spark log " + id
+                            + ": " + driver.message() + ".\n'slipway spark log " + id
                             + " --stderr' shows the output of Spark.");
         }
         terminal().note("Driver " + id + " has finished.");

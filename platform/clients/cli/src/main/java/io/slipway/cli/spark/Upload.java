@@ -4,7 +4,6 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.terminal.Progress;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.Spark;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.text.Format;
 import java.io.IOException;
@@ -48,7 +47,9 @@ record Upload(Spark spark, Terminal terminal) {
                 .toList();
     }
 
-    /** The same for files that Spark fetches itself: with any scheme, and possibly with {@code #NAME} at the end. */
+    /**
+     * The same for files that Spark fetches itself: with any scheme, and possibly with {@code #NAME} at the end.
+     */
     List<String> forSpark(List<String> files) {
         return files.stream()
                 .map(file -> {
@@ -64,9 +65,9 @@ record Upload(Spark spark, Terminal terminal) {
         try (Progress progress = terminal.progress()) {
             long size = Files.size(path);
             String hash = Sha256.of(path);
-            Json known = spark.file(hash);
-            long offset = known.get("received").number(0);
-            if (!known.get("complete").flag(false)) {
+            Spark.Upload known = spark.file(hash);
+            long offset = known.received();
+            if (!known.complete()) {
                 try (InputStream in = Files.newInputStream(path)) {
                     in.skipNBytes(offset);
                     byte[] piece = in.readNBytes(PIECE_BYTES);
@@ -80,7 +81,7 @@ record Upload(Spark spark, Terminal terminal) {
                 }
             }
             String name = URLEncoder.encode(String.valueOf(path.getFileName()), StandardCharsets.UTF_8);
-            return known.get("address").text("") + name.replace("+", "%20");
+            return known.address() + name.replace("+", "%20");
         } catch (IOException e) {
             throw new CommandException("cannot read " + path + ": " + e.getMessage() + ".");
         }

@@ -112,13 +112,13 @@ final class CapacityPage {
     private static List<String> cells(Capacity.Oversized app) {
         List<String> cells = new ArrayList<>(List.of(app.id(), Format.number(app.instances())));
         for (String resource : List.of("cpus", "mem")) {
-            cells.add(Format.amount(resource, app.booked(resource))
-                    + (app.suggested(resource) < app.booked(resource)
-                            ? " -> " + Format.amount(resource, app.suggested(resource))
+            cells.add(Format.amount(resource, app.of(resource).booked())
+                    + (app.of(resource).suggested() < app.of(resource).booked()
+                            ? " -> " + Format.amount(resource, app.of(resource).suggested())
                             : ""));
-            cells.add(measured(resource, app.peak(resource)));
+            cells.add(measured(resource, app.of(resource).peak()));
         }
-        cells.add(Format.duration(app.observed()));
+        cells.add(Format.duration(Duration.ofSeconds(app.observedSeconds())));
         return cells;
     }
 
@@ -152,7 +152,7 @@ final class CapacityPage {
                 "",
                 "Without " + (largest ? "the largest node, " : "") + name(loss.id(), loss.host()) + ", " + verdict));
         List<Capacity.Fit> problems = loss.moves().stream()
-                .filter(fit -> !fit.fits() || fit.preempts())
+                .filter(fit -> !fit.fits() || !fit.preempts().isEmpty())
                 .toList();
         problems.stream()
                 .limit(rows)

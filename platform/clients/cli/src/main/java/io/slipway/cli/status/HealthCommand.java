@@ -9,7 +9,6 @@ import io.slipway.cli.terminal.Table;
 import io.slipway.client.Health;
 import io.slipway.client.ProblemReport;
 import io.slipway.client.Production;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -68,7 +67,8 @@ public final class HealthCommand extends ApiCommand {
             return;
         }
         Health health = client().health();
-        ProblemLines problems = new ProblemLines(nodesOnly ? new ProblemReport(Json.object()) : client().problems());
+        ProblemLines problems =
+                new ProblemLines(nodesOnly ? new ProblemReport(List.of(), 0, List.of(), now()) : client().problems());
         if (json()) {
             terminal().json(nodesOnly ? health.json() : problems.addTo(health.json()));
         } else {

@@ -25,7 +25,7 @@ public record ProblemLines(ProblemReport report) {
     }
 
     Json addTo(Json json) {
-        return json.with("problems", report.json().get("problems")).with("unchecked", Json.texts(unchecked()));
+        return json.with("problems", Json.records(all())).with("unchecked", Json.texts(unchecked()));
     }
 
     /** Causes and commands get lines of their own, so that no terminal cuts them off. */

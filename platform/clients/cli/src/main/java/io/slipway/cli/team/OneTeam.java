@@ -4,13 +4,12 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.quota.Amounts;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.RoleQuota;
 import io.slipway.client.Team;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Parameters;
 
@@ -29,61 +28,62 @@ abstract class OneTeam extends ApiCommand {
     @Override
     protected final void run() {
         Team team = team(name);
-        Json all = team.json();
+        Team.Summary summary = team.summary();
         if (json()) {
-            terminal().json(all);
+            terminal().json(team.json());
             return;
         }
-        String description = EscapedText.line(all.get("description").text(""));
+        String description = EscapedText.line(summary.description());
         fact("Team", List.of(team.name() + (description.isEmpty() ? "" : ": " + description)));
-        fact("Path", List.of("/" + team.name() + ", with " + workloads(team)));
+        fact("Path", List.of("/" + team.name() + ", with " + workloads(summary)));
         fact(
                 "Unix user",
-                List.of(team.unixUser() + " (" + all.at("unixUser", "uid").number(0) + ")"));
-        if (!all.get("members").isMissing()) {
+                summary.unixUser().map(user -> user.name() + " (" + user.uid() + ")").stream()
+                        .toList());
+        if (team.people().isPresent()) {
             factIfAny("Owners", members(team, "owner"));
             fact("Developers", members(team, "developer"));
             fact("Viewers", members(team, "viewer"));
         }
         factIfAny(
                 "CI tokens",
-                all.get("accounts").items().stream().flatMap(OneTeam::tokens).toList());
-        factIfAny("Alerts to", all.get("receiverHosts").texts());
+                team.ciAccounts().orElse(List.of()).stream()
+                        .flatMap(OneTeam::tokens)
+                        .toList());
+        factIfAny("Alerts to", team.receiverHosts().orElse(List.of()));
         factIfAny(
                 "Pool",
                 team
                         .pool()
-                        .map(pool -> pool + ", with "
-                                + Format.count(all.at("pool", "nodes").items().size(), "node")
-                                + (all.at("pool", "exclusive").flag(false) ? ", kept for its teams" : ""))
+                        .map(pool -> pool.name() + ", with "
+                                + Format.count(pool.nodes().size(), "node")
+                                + (pool.exclusive() ? ", kept for its teams" : ""))
                         .stream()
                         .toList());
-        fact("Secrets", all.get("secrets").texts());
-        fact("Policy", all.get("policy").texts());
+        fact("Secrets", team.secrets());
+        fact("Policy", team.policy());
         terminal().line("");
-        Amounts.table(List.of(team.quota())).print(terminal());
-        names(all.get("names").items());
+        Amounts.table(List.of(new RoleQuota(summary.name(), summary.quota()))).print(terminal());
+        names(team.names());
         team.notes().forEach(note -> terminal().line("\n" + note));
     }
 
-    static String workloads(Team team) {
-        return Stream.of("app", "pod", "job")
-                .map(kind ->
-                        Format.count(team.json().at("workloads", kind + "s").number(0), kind))
-                .collect(Collectors.joining(", "));
+    static String workloads(Team.Summary team) {
+        Team.Workloads all = team.workloads();
+        return Format.count(all.apps(), "app") + ", " + Format.count(all.pods(), "pod") + ", "
+                + Format.count(all.jobs(), "job");
     }
 
-    private static Stream<String> tokens(Json account) {
-        String uid = account.get("uid").text("");
-        List<Json> tokens = account.get("tokens").items();
+    private static Stream<String> tokens(Team.CiAccount account) {
+        String uid = account.uid();
+        List<Team.CiToken> tokens = account.tokens();
         return tokens.isEmpty()
                 ? Stream.of(uid + " has none: slipway auth token create NAME --for " + uid)
                 : tokens.stream()
-                        .map(token ->
-                                uid + " '" + EscapedText.line(token.get("name").text("")) + "' (id "
-                                        + token.get("id").text("") + "), until "
-                                        + token.get("expires").text("") + ", last used "
-                                        + token.get("used").text("never"));
+                        .map(token -> uid + " '" + EscapedText.line(token.name()) + "' (id "
+                                + token.id() + "), until "
+                                + token.expires() + ", last used "
+                                + token.used().map(Instant::toString).orElse("never"));
     }
 
     private void factIfAny(String label, List<String> lines) {
@@ -99,32 +99,29 @@ abstract class OneTeam extends ApiCommand {
     }
 
     private static List<String> members(Team team, String role) {
-        List<String> members = new ArrayList<>();
-        for (String list : List.of("members", "groups")) {
-            for (Json one : team.json().get(list).items()) {
-                String extent = one.get("path").text("group");
-                if (one.get("role").text("").equals(role)) {
-                    members.add(EscapedText.line(one.get("name").text(""))
-                            + (extent.equals("/" + team.name()) ? "" : " (" + extent + ")"));
-                }
-            }
-        }
-        return members;
+        return Stream.concat(
+                        team.people().orElse(List.of()).stream(),
+                        team.groups().orElse(List.of()).stream()
+                                .map(group -> new Team.Member(group.name(), group.role(), "group")))
+                .filter(one -> one.role().equals(role))
+                .map(one -> EscapedText.line(one.name())
+                        + (one.path().equals("/" + team.name()) ? "" : " (" + one.path() + ")"))
+                .toList();
     }
 
-    private void names(List<Json> names) {
+    private void names(List<Team.Name> names) {
         if (names.isEmpty()) {
             return;
         }
         Table table = new Table("KIND", "NAME", "RESERVED FOR", "SHARED WITH", "USED BY");
-        for (Json one : names) {
-            String[] parts = one.get("name").text(":").split(":", 2);
+        for (Team.Name one : names) {
+            String[] parts = one.name().split(":", 2);
             table.row(
                     parts[0],
                     parts[1],
-                    one.get("reservedFor").text(""),
-                    String.join(", ", one.get("sharedWith").texts()),
-                    String.join(", ", one.get("usedBy").texts()));
+                    one.reservedFor().orElse(""),
+                    String.join(", ", one.sharedWith()),
+                    String.join(", ", one.usedBy()));
         }
         terminal().line("");
         table.print(terminal());

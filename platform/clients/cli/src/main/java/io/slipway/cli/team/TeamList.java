@@ -4,6 +4,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.quota.Amounts;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.RoleQuota;
 import io.slipway.client.Team;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.EscapedText;
@@ -23,20 +24,20 @@ final class TeamList extends ApiCommand {
 
     @Override
     protected void run() {
-        List<Team> teams = client().teams().list();
+        List<Team.Summary> teams = client().teams().list();
         if (json()) {
-            terminal().json(Json.array(teams.stream().map(Team::json).toList()));
+            terminal().json(Json.records(teams));
         } else if (teams.isEmpty()) {
             terminal().line("There are no teams. An admin sets one up with 'slipway team create'.");
         } else {
             Table table = new Table("TEAM", "UNIX USER", "CPUS", "MEM", "WORKLOADS", "DESCRIPTION");
             teams.forEach(team -> table.row(
                     team.name(),
-                    team.unixUser(),
-                    Amounts.use(team.quota(), "cpus"),
-                    Amounts.use(team.quota(), "mem"),
+                    team.unixUser().map(Team.UnixUser::name).orElse(""),
+                    Amounts.use(new RoleQuota(team.name(), team.quota()), "cpus"),
+                    Amounts.use(new RoleQuota(team.name(), team.quota()), "mem"),
                     OneTeam.workloads(team),
-                    EscapedText.line(team.json().get("description").text(""))));
+                    EscapedText.line(team.description())));
             table.print(terminal());
         }
     }

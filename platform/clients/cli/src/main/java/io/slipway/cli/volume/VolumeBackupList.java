@@ -34,8 +34,8 @@ final class VolumeBackupList extends ApiCommand {
             Table table = new Table("SNAPSHOT", "TAKEN", "AGE", "BYTES");
             all.forEach(one -> table.row(
                     String.valueOf(one.number()),
-                    one.time().replaceFirst("\\.\\d+", ""),
-                    Format.since(one.time(), now()),
+                    one.time().toString().replaceFirst("\\.\\d+", ""),
+                    Format.since(one.time().toString(), now()),
                     Format.number(one.bytes())));
             table.print(terminal());
             List<String> damaged = all.stream()

@@ -212,6 +212,6 @@ final class VolumeBackupRestore extends ApiCommand {
 
     private String text(Step step) {
         return step.target().title() + " from backup " + step.snapshot().number() + ", taken "
-                + Format.since(step.snapshot().time(), now()) + " ago";
+                + Format.since(step.snapshot().time().toString(), now()) + " ago";
     }
 }

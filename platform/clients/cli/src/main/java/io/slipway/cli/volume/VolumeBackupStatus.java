@@ -9,6 +9,7 @@ import io.slipway.client.Backups.Snapshot;
 import io.slipway.client.Volumes;
 import io.slipway.deploy.watch.Apps;
 import io.slipway.runtime.text.Format;
+import java.time.Instant;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -66,12 +67,12 @@ final class VolumeBackupStatus extends ApiCommand {
         }
     }
 
-    private String age(Optional<String> time) {
-        return time.map(taken -> Format.since(taken, now()) + " ago").orElse("none");
+    private String age(Optional<Instant> time) {
+        return time.map(taken -> Format.since(taken.toString(), now()) + " ago").orElse("none");
     }
 
     /** Scripts read the columns, so the time of the read-back has none of its own. */
-    private String note(String text, Optional<String> readBack) {
+    private String note(String text, Optional<Instant> readBack) {
         return readBack.isEmpty() ? text : "read back " + age(readBack) + (text.isEmpty() ? "" : "; " + text);
     }
 }

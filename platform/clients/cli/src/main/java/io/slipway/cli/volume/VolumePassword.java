@@ -2,7 +2,7 @@ package io.slipway.cli.volume;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Backups;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -21,16 +21,16 @@ final class VolumePassword extends ApiCommand {
 
     @Override
     protected void run() {
-        Json access = client().backups().password(choice.one(client()));
+        Backups.ResticAccess access = client().backups().password(choice.one(client()));
         if (json()) {
-            terminal().json(access);
+            terminal().json(access.json());
         } else {
-            terminal().line("export RESTIC_REPOSITORY=" + quoted(access.get("repository")));
-            terminal().line("export RESTIC_PASSWORD=" + quoted(access.get("password")));
+            terminal().line("export RESTIC_REPOSITORY=" + quoted(access.repository()));
+            terminal().line("export RESTIC_PASSWORD=" + quoted(access.password()));
         }
     }
 
-    private static String quoted(Json text) {
-        return "'" + text.text("").replace("'", "'\\''") + "'";
+    private static String quoted(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

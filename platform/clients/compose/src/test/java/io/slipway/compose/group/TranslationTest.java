@@ -8,6 +8,7 @@ import io.slipway.client.json.Json;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.runtime.text.SourceText;
+import io.slipway.testing.Responses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -217,11 +218,12 @@ class TranslationTest {
     }
 
     private static Volume own(String app, String path, String... names) {
-        return new Volume(Json.object()
+        Json volume = Json.object()
                 .with("app", app)
                 .with("path", path)
                 .with("instance", 0)
-                .with("names", Json.texts(List.of(names))));
+                .with("names", Json.texts(List.of(names)));
+        return Json.parse(Responses.complete(volume.toString(), Volume.class)).as(Volume.class);
     }
 
     @Test

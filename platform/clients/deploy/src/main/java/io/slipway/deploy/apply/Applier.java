@@ -35,9 +35,7 @@ record Applier(Caller caller, Cluster cluster, Kinds kinds, Records records) {
                 }
                 kind.remove(id, wipe);
             }
-            if (wipe
-                    && (!own.isEmpty()
-                            || !leftover.item().notes().get(OwnVolumes.NOTE).isMissing())) {
+            if (wipe && (!own.isEmpty() || leftover.item().notes().containsKey(OwnVolumes.NOTE))) {
                 withData.add(leftover);
             } else {
                 records.removed(leftover);

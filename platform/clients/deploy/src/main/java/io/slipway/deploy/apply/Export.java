@@ -211,8 +211,8 @@ public record Export(
     }
 
     private void warnOfShares() {
-        client.network().status().get("shares").items().stream()
-                .map(share -> share.get("path").text(""))
+        client.network().status().shares().stream()
+                .map(share -> share.path())
                 .filter(this::isExported)
                 .distinct()
                 .forEach(path -> cluster.warn(path + " is shared with other teams; unless it has 'shareWith',"

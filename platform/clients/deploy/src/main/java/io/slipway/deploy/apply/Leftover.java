@@ -53,7 +53,7 @@ public record Leftover(Folders.Item item, Fate fate, String why) {
         } catch (ClientException e) {
             return new Leftover(item, Fate.KEEP, "it cannot be read: " + e.getMessage());
         }
-        if (present.isMissing() && !item.notes().get(OwnVolumes.NOTE).isMissing()) {
+        if (present.isMissing() && item.notes().containsKey(OwnVolumes.NOTE)) {
             return rights.wipe()
                     ? new Leftover(item, Fate.REMOVE, "")
                     : new Leftover(item, Fate.KEEP, "an interrupted run has left its data; --prune --wipe deletes it");

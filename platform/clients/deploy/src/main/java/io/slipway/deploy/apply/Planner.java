@@ -1,5 +1,6 @@
 package io.slipway.deploy.apply;
 
+import io.slipway.client.Auth;
 import io.slipway.client.Capacity;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
@@ -80,7 +81,7 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
 
     /** To a caller without a role for the path, objects that are hidden would look missing. */
     private void requireSight(String path) {
-        Json caller;
+        Auth.Account caller;
         try {
             caller = client.accounts().whoami();
         } catch (ClientException e) {
@@ -89,13 +90,12 @@ record Planner(SlipwayClient client, Cluster cluster, Kinds kinds, Records recor
             }
             throw e;
         }
-        List<String> paths = Stream.of("grants", "group_grants")
-                .flatMap(field -> caller.get(field).items().stream())
-                .map(grant -> grant.get("path").text("/"))
+        List<String> paths = caller.allGrants().stream()
+                .map(grant -> grant.path().orElse("/"))
                 .toList();
         if (!paths.isEmpty() && paths.stream().noneMatch(own -> Source.isWithin(path, own))) {
             throw DeployException.invalid("the folder has the path " + path + ", but "
-                    + caller.get("uid").text("") + " only has roles for " + String.join(", ", paths)
+                    + caller.uid() + " only has roles for " + String.join(", ", paths)
                     + "; write one of these in 'path' of the folder.");
         }
     }

@@ -1,6 +1,7 @@
 package io.slipway.deploy.apply;
 
 import io.slipway.client.App;
+import io.slipway.client.Folders;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.translation.Fault;
@@ -39,10 +40,12 @@ record PreviewTerms(Json json) {
     }
 
     /** As the API takes them. */
-    Json sent() {
-        return json.with("expires", Json.MISSING)
-                .with("login", Json.MISSING)
-                .with("seconds", json.get("expires").number(0));
+    Folders.Terms sent() {
+        return new Folders.Terms(
+                duration().toSeconds(),
+                json.get("cpus").decimal(0),
+                json.get("mem").decimal(0),
+                (int) json.get("max").number(0));
     }
 
     /** The folder with the preview's login before the hosts and ports of its apps and pods. */

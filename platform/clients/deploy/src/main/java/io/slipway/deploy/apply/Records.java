@@ -3,7 +3,6 @@ package io.slipway.deploy.apply;
 import io.slipway.client.ClientException;
 import io.slipway.client.Folders;
 import io.slipway.client.SlipwayClient;
-import io.slipway.client.json.Json;
 import io.slipway.definitions.comparison.BuildInfo;
 import io.slipway.definitions.translation.Member;
 import io.slipway.deploy.apply.kinds.Cluster;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** What the masters have recorded about a folder and the others, and its changes. Not thread-safe. */
 final class Records {
@@ -25,7 +25,9 @@ final class Records {
     private final SlipwayClient client;
     private final Cluster cluster;
     private final Source source;
-    private final Json terms;
+    private final BuildInfo build;
+    private final Optional<String> repository;
+    private final boolean takeOver;
     private final Optional<PreviewTerms> preview;
     private final Map<String, Folders.Folder> owners = new HashMap<>();
     private List<Folders.Item> own = List.of();
@@ -44,17 +46,10 @@ final class Records {
         this.cluster = cluster;
         this.source = source;
         this.preview = preview;
-        this.terms = Json.object()
-                .with("commit", build.commit().map(Json::of).orElse(Json.MISSING))
-                .with("buildUrl", build.buildUrl().map(Json::of).orElse(Json.MISSING))
-                .with(
-                        "repository",
-                        Optional.ofNullable(environment.get("SLIPWAY_REPOSITORY"))
-                                .filter(name -> !name.isEmpty())
-                                .map(Json::of)
-                                .orElse(Json.MISSING))
-                .with("preview", preview.map(PreviewTerms::sent).orElse(Json.MISSING))
-                .with("takeOver", takeOver);
+        this.build = build;
+        this.repository =
+                Optional.ofNullable(environment.get("SLIPWAY_REPOSITORY")).filter(name -> !name.isEmpty());
+        this.takeOver = takeOver;
     }
 
     Source source() {
@@ -98,9 +93,7 @@ final class Records {
     /** The folder that keeps this one from applying an object. */
     Optional<Folders.Folder> otherOwner(Declared object) {
         return Optional.ofNullable(owners.get(object.key()))
-                .filter(folder -> !isThis(folder)
-                        && !object.isForeign()
-                        && !terms.get("takeOver").flag(false));
+                .filter(folder -> !isThis(folder) && !object.isForeign() && !takeOver);
     }
 
     /** Has the masters check the folder and the objects that it would claim, without recording them. */
@@ -108,7 +101,9 @@ final class Records {
         send(claims(plan), List.of(), true);
     }
 
-    /** Claims the objects that will change, and records those that are as described already. It renews a preview. */
+    /**
+     * Claims the objects that will change, and records those that are as described already. It renews a preview.
+     */
     void begin(Plan plan) {
         send(
                 claims(plan),
@@ -119,8 +114,8 @@ final class Records {
                 false);
     }
 
-    private List<Json> claims(Plan plan) {
-        List<Json> items = new ArrayList<>();
+    private List<Folders.Claim> claims(Plan plan) {
+        List<Folders.Claim> items = new ArrayList<>();
         for (Step step : plan.steps()) {
             boolean settled = step.action() == Step.Action.NONE && step.compared();
             if (!step.object().isForeign() && !(settled && isRecorded(step.object()))) {
@@ -143,9 +138,9 @@ final class Records {
 
     /** Before they exist, so that an interrupted run still knows that it has created them. */
     void creating(List<Step> steps) {
-        List<Json> items = steps.stream()
+        List<Folders.Claim> items = steps.stream()
                 .filter(step -> step.action() == Step.Action.CREATE)
-                .map(step -> item(step.object(), false).with("created", true))
+                .map(step -> claim(step.object(), Optional.empty(), true))
                 .toList();
         if (!items.isEmpty()) {
             send(items, List.of(), false);
@@ -164,13 +159,15 @@ final class Records {
                 false);
     }
 
-    /** Records new objects as their release has made them, so that they count as the folder's if this run is killed. */
+    /**
+     * Records new objects as their release has made them, so that they count as the folder's if this run is killed.
+     */
     void started(List<Step> steps) {
         try {
             if (!steps.isEmpty()) {
                 send(
                         steps.stream()
-                                .map(step -> item(step.object(), true).with("digest", UNFINISHED))
+                                .map(step -> claim(step.object(), Optional.of(UNFINISHED), false))
                                 .toList(),
                         List.of(),
                         false);
@@ -185,7 +182,7 @@ final class Records {
             send(
                     List.of(),
                     steps.stream()
-                            .map(step -> key(
+                            .map(step -> new Folders.Key(
                                     step.object().type().word(), step.object().id()))
                             .toList(),
                     false);
@@ -195,11 +192,10 @@ final class Records {
     /** Before an object is removed whose volumes are deleted afterwards. */
     void wiping(Leftover leftover, String volumes) {
         Folders.Item item = leftover.item();
+        Map<String, String> notes = new TreeMap<>(item.notes());
+        notes.put(OwnVolumes.NOTE, volumes);
         send(
-                List.of(key(item.kind(), item.id())
-                        .with("file", item.file())
-                        .with("digest", UNFINISHED)
-                        .with("notes", item.notes().with(OwnVolumes.NOTE, volumes))),
+                List.of(new Folders.Claim(item.kind(), item.id(), item.file(), Optional.of(UNFINISHED), false, notes)),
                 List.of(),
                 false);
     }
@@ -214,31 +210,35 @@ final class Records {
         send(List.of(), List.of(key(leftover)), false);
     }
 
-    private Json item(Declared object, boolean applied) {
-        Json item = key(object.type().word(), object.id())
-                .with("file", object.file().name());
-        return applied
-                ? item.with("digest", object.digest())
-                        .with("notes", cluster.notes(object.key()).with(OwnVolumes.NOTE, Json.MISSING))
-                : item;
+    private Folders.Claim item(Declared object, boolean applied) {
+        return claim(object, applied ? Optional.of(object.digest()) : Optional.empty(), false);
     }
 
-    private static Json key(Leftover leftover) {
-        return key(leftover.item().kind(), leftover.item().id());
+    private Folders.Claim claim(Declared object, Optional<String> digest, boolean created) {
+        Map<String, String> notes = new TreeMap<>(digest.isPresent() ? cluster.notes(object.key()) : Map.of());
+        notes.remove(OwnVolumes.NOTE);
+        return new Folders.Claim(
+                object.type().word(), object.id(), object.file().name(), digest, created, notes);
     }
 
-    private static Json key(String kind, String id) {
-        return Json.object().with("kind", kind).with("id", id);
+    private static Folders.Key key(Leftover leftover) {
+        return new Folders.Key(leftover.item().kind(), leftover.item().id());
     }
 
-    private void send(List<Json> items, List<Json> dropped, boolean dryRun) {
+    private void send(List<Folders.Claim> items, List<Folders.Key> dropped, boolean dryRun) {
         client.folders()
                 .record(
                         source.path(),
                         source.name(),
-                        terms.with("unfinished", unfinished)
-                                .with("objects", Json.array(items))
-                                .with("drop", Json.array(dropped)),
+                        new Folders.FolderChange(
+                                build.commit(),
+                                build.buildUrl(),
+                                repository,
+                                preview.map(PreviewTerms::sent),
+                                items,
+                                dropped,
+                                takeOver,
+                                unfinished),
                         dryRun);
     }
 }

@@ -42,7 +42,7 @@ record RepositoryReport(SlipwayClient client, String url, Consumer<String> note,
         if (client.nodes().list().stream().noneMatch(node -> node.attributes().containsKey("build-images"))) {
             warn.accept("no agent can build images; add 'buildah: true' to cluster.yaml, and run 'slipway install'");
         }
-        if (!client.network().status().get("teams").text("").equals("closed")) {
+        if (!client.network().status().teams().equals("closed")) {
             warn.accept("teams are not closed, so previews and the builds of pull requests reach production over the"
                     + " network; 'slipway network close' closes them");
         }

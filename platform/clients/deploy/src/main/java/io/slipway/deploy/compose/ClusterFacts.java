@@ -5,6 +5,7 @@ import io.slipway.client.ClientException;
 import io.slipway.client.InstalledPackage;
 import io.slipway.client.Job;
 import io.slipway.client.Node;
+import io.slipway.client.Policies;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import io.slipway.client.Volumes;
@@ -72,7 +73,8 @@ record ClusterFacts(
         List<Node> nodes = client.nodes().list();
         List<String> ownPaths = OwnPaths.of(client);
         String group = options.group(project, ownPaths);
-        Json policy = ifOffered(() -> client.policies().show(group), Json.object());
+        Optional<Policies.Effective> policy =
+                ifOffered(() -> Optional.of(client.policies().show(group)), Optional.empty());
         List<App> present = client.apps().withLabels(Translation.SERVICE_LABEL).stream()
                 .filter(app -> app.id().matches(Pattern.quote(group) + "/[^/]+"))
                 .toList();
@@ -84,8 +86,9 @@ record ClusterFacts(
                 group,
                 false,
                 local,
-                policy.get("enforce").flag(false) && (policy.get("confined").flag(false) || !ownPaths.isEmpty()),
-                client.network().status().get("allPorts").flag(false),
+                policy.filter(one -> one.enforce() && (one.confined() || !ownPaths.isEmpty()))
+                        .isPresent(),
+                client.network().status().allPorts(),
                 present,
                 client.jobs().list().stream().map(Job::id).toList(),
                 installed(client, packages, "edge")
@@ -181,7 +184,9 @@ record ClusterFacts(
                                 .toList());
     }
 
-    /** The node that has the data. The first choice ignores the load, so a group that was removed finds it again. */
+    /**
+     * The node that has the data. The first choice ignores the load, so a group that was removed finds it again.
+     */
     Optional<String> sharedNode(String name) {
         return present.stream()
                 .filter(app -> app.json().at("container", "volumes").items().stream()

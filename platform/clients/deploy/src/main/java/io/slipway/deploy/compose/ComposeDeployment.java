@@ -138,7 +138,8 @@ public final class ComposeDeployment {
 
     private void warnOfPasswords(Patience patience) {
         PlainPasswords.in(translation.group())
-                .filter(any -> patience.retry(() -> ClusterFacts.ifOffered(() -> client.hasFeature("auth"), false)))
+                .filter(any -> patience.retry(() ->
+                        ClusterFacts.ifOffered(() -> client.about().features().auth(), false)))
                 .ifPresent(warning -> {
                     caller.warn(warning);
                     request.options.refuseIfStrict(true);
@@ -292,7 +293,9 @@ public final class ComposeDeployment {
         return !request.dryRun && !translation.replaced().isEmpty();
     }
 
-    /** Removes the apps whose mounts a service with a new name takes over, and waits until their tasks have ended. */
+    /**
+     * Removes the apps whose mounts a service with a new name takes over, and waits until their tasks have ended.
+     */
     public void removeReplaced() {
         for (String id : translation.replaced()) {
             caller.note("removing " + id + ", whose data a new service takes over");

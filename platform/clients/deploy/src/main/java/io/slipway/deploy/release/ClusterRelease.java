@@ -49,9 +49,7 @@ final class ClusterRelease {
             return "it is unknown whether the release has started; check with 'slipway release list'";
         }
         Release present = client.releases().get(release.id());
-        if (!rollBack
-                || !present.json().get("autoRollback").flag(true)
-                || !present.state().equals(Release.DEPLOYING)) {
+        if (!rollBack || !present.autoRollback() || !present.state().equals(Release.DEPLOYING)) {
             return describe(present);
         }
         Release back = client.releases().abort(release.id(), true);

@@ -176,12 +176,11 @@ final class ReleaseRunner {
                                     .anyMatch(app -> !app.deployments().isEmpty()))) {
                 abortOthers();
             }
-            ReleasePlan plan = clusterWarnings.sifted(
-                    () -> new ReleasePlan(release.start(desired, sent, request.force, outageRetry::hasTimeLeft)
-                            .json()));
-            Release started = new Release(plan.json());
+            Release started = clusterWarnings.sifted(
+                    () -> release.start(desired, sent, request.force, outageRetry::hasTimeLeft),
+                    Release::codedWarnings);
             onStart.accept(started);
-            ReleaseDiff diff = new ReleaseDiff(plan, before);
+            ReleaseDiff diff = new ReleaseDiff(started.plan(), before);
             differences(diff).forEach(log::detail);
             warnings(diff).forEach(log::detail);
             log.line("started deployment " + started.deployments().get(0));
@@ -196,7 +195,9 @@ final class ReleaseRunner {
         }
     }
 
-    /** The cluster does not replace a release that runs two versions: requests have to go back to the old one first. */
+    /**
+     * The cluster does not replace a release that runs two versions: requests have to go back to the old one first.
+     */
     private void abortOthers() {
         for (Release other : outageRetry.retry(() -> client.releases().list())) {
             if (other.state().equals(Release.DEPLOYING)
@@ -265,9 +266,7 @@ final class ReleaseRunner {
         failedTasks.forEach(this::report);
         NotUndone.jobs(now).forEach(line -> log.detail("warning: " + line));
         boolean rollsBack = now.deployments().size() > 1;
-        if (sent.isRollbackOpen()
-                && !before.isEmpty()
-                && !now.json().get("autoRollback").flag(true)) {
+        if (sent.isRollbackOpen() && !before.isEmpty() && !now.autoRollback()) {
             log.detail("it stays as it is: no earlier version was working, or that would meet data in a volume"
                     + " that the new one may have changed");
         }

@@ -32,7 +32,7 @@ public record Rollback(Releaser releaser, String to, boolean withoutData) {
     private Event.Result ofGroup(String group) {
         Groups.Rollback plan = planned(() -> releaser.client().groups().planRollback(group, to, withoutData));
         releaser.caller().note("The rollback of " + group + " goes to version " + plan.version() + ".");
-        plan.kept().forEach(line -> releaser.caller().warn(line + "."));
+        plan.kept().forEach(kept -> releaser.caller().warn(kept.text() + "."));
         warn(plan.apps());
         return releaser.run(
                 new Specification(

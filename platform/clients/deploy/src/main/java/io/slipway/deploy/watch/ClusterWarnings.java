@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +31,18 @@ public final class ClusterWarnings implements Consumer<String> {
     }
 
     /** Sends a request about a release. Its warnings arrive as text, and wait until its answer has their codes. */
-    public synchronized ReleasePlan sifted(Supplier<ReleasePlan> request) {
+    public ReleasePlan sifted(Supplier<ReleasePlan> request) {
+        return sifted(request, ReleasePlan::codedWarnings);
+    }
+
+    /** The same for a response of another type. */
+    public synchronized <T> T sifted(Supplier<T> request, Function<T, List<CodedWarning>> warnings) {
         List<String> texts = new ArrayList<>();
         held = texts;
         try {
-            ReleasePlan plan = request.get();
-            plan.codedWarnings().stream().filter(needless).forEach(warning -> seen.add(warning.message()));
-            return plan;
+            T response = request.get();
+            warnings.apply(response).stream().filter(needless).forEach(warning -> seen.add(warning.message()));
+            return response;
         } finally {
             held = null;
             texts.forEach(this);

@@ -40,7 +40,9 @@ public record DataGuard(SlipwayClient client, Instant now, Consumer<String> note
         return !elsewhere.isEmpty();
     }
 
-    /** The same for a package, with what a wipe does in other services. Returns whether it deletes something there. */
+    /**
+     * The same for a package, with what a wipe does in other services. Returns whether it deletes something there.
+     */
     public boolean uninstalling(String id, boolean wipe) {
         Json plan = usersAndData(id, wipe);
         lines("This deletes in other services:", plan.get("deletes").texts());

@@ -1,10 +1,9 @@
 package io.slipway.deploy.watch;
 
+import io.slipway.client.Auth;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
-import io.slipway.client.json.Json;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The paths in which a user may create things. */
 public final class OwnPaths {
@@ -12,7 +11,7 @@ public final class OwnPaths {
 
     /** Empty for a user who is not limited to paths, and on a cluster without logins. */
     public static List<String> of(SlipwayClient client) {
-        Json user;
+        Auth.Account user;
         try {
             user = client.accounts().whoami();
         } catch (ClientException e) {
@@ -21,10 +20,9 @@ public final class OwnPaths {
             }
             throw e;
         }
-        List<String> paths = Stream.of("grants", "group_grants")
-                .flatMap(field -> user.get(field).items().stream())
-                .filter(grant -> !grant.get("role").text("").equals("viewer"))
-                .map(grant -> grant.get("path").text("/"))
+        List<String> paths = user.allGrants().stream()
+                .filter(grant -> !grant.role().orElse("").equals("viewer"))
+                .map(grant -> grant.path().orElse("/"))
                 .distinct()
                 .toList();
         return paths.contains("/") ? List.of() : paths;

@@ -32,7 +32,7 @@ public final class ReleaseProgress {
             }
         }
         if (moved) {
-            lines.add(stage(stage) + (stage.note().isEmpty() ? "" : ": " + stage.note()));
+            lines.add(stage(release, stage) + (stage.note().isEmpty() ? "" : ": " + stage.note()));
         }
         if (moved && release.isHeld()) {
             lines.add(choices(release, " --step " + stage.step()));
@@ -41,8 +41,8 @@ public final class ReleaseProgress {
         return List.copyOf(lines);
     }
 
-    public static String stage(Release.Stage stage) {
-        return "step " + stage.step() + " of " + stage.steps() + ", " + stage.phase() + ", " + stage.weight()
+    public static String stage(Release release, Release.Stage stage) {
+        return "step " + stage.step() + " of " + release.steps() + ", " + stage.phase() + ", " + stage.weight()
                 + " % to the new version";
     }
 

@@ -1,8 +1,8 @@
 package io.slipway.deploy.watch;
 
 import io.slipway.client.ClientException;
+import io.slipway.client.EdgeStatus;
 import io.slipway.client.SlipwayClient;
-import io.slipway.client.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,15 +19,14 @@ import java.util.stream.Stream;
  *
  * @param edges their pages; none if they or the masters do not tell
  */
-public record ServedRoutes(List<Json> edges) {
+public record ServedRoutes(List<EdgeStatus> edges) {
     private static final String NO_WAY = "none";
 
     /** Asks the cluster. A failure must not end the command that adds this to its result. */
     public static ServedRoutes of(SlipwayClient client) {
         try {
-            return new ServedRoutes(client.edgeRoutes().stream()
-                    .filter(edge -> edge.get("serves").flag(false))
-                    .toList());
+            return new ServedRoutes(
+                    client.edgeRoutes().stream().filter(edge -> edge.serves()).toList());
         } catch (ClientException e) {
             return new ServedRoutes(List.of());
         }
@@ -39,10 +39,10 @@ public record ServedRoutes(List<Json> edges) {
                 : new ServedRoutes(List.of());
     }
 
-    private Stream<Json> routes(String app) {
+    private Stream<EdgeStatus.Route> routes(String app) {
         return edges.stream()
-                .flatMap(edge -> edge.get("routes").items().stream())
-                .filter(route -> route.get("service").text("").equals(app));
+                .flatMap(edge -> edge.routes().stream())
+                .filter(route -> route.service().equals(app));
     }
 
     /** Whether edge is known not to lead this host to the app, or with an empty host this port. */
@@ -50,8 +50,8 @@ public record ServedRoutes(List<Json> edges) {
         return routes(app).findAny().isPresent()
                 && routes(app)
                         .noneMatch(route -> host.isEmpty()
-                                ? route.get("port").number(0) == port
-                                : route.get("hosts").texts().stream()
+                                ? route.port() == port
+                                : route.hosts().stream()
                                         .anyMatch(
                                                 one -> one.replace("tls://", "").equalsIgnoreCase(host)));
     }
@@ -59,37 +59,36 @@ public record ServedRoutes(List<Json> edges) {
     /** What edge leaves out of an app, with the reasons. */
     public List<String> faults(String app) {
         return edges.stream()
-                .flatMap(edge -> edge.get("faults").items().stream()
-                        .filter(fault -> fault.get("app").text("").equals(app))
-                        .map(fault ->
-                                EscapedText.line("edge on " + edge.get("host").text("") + ": "
-                                        + fault.get("reason").text(""))))
+                .flatMap(edge -> edge.faults().stream()
+                        .filter(fault -> fault.app().equals(app))
+                        .map(fault -> EscapedText.line("edge on " + edge.host() + ": " + fault.reason())))
                 .toList();
     }
 
     /** One line for each route of an app with its counts, and for each fault. */
     public List<String> lines(String app) {
-        Map<String, List<Json>> byWay =
+        Map<String, List<EdgeStatus.Route>> byWay =
                 routes(app).collect(Collectors.groupingBy(ServedRoutes::ways, TreeMap::new, Collectors.toList()));
         byWay.remove(NO_WAY);
         return Stream.concat(
                         byWay.entrySet().stream()
                                 .map(way -> "Route: " + EscapedText.line(way.getKey()) + ", "
-                                        + Format.count(sum(way.getValue(), "requests"), "request") + ", "
-                                        + Format.count(sum(way.getValue(), "errors"), "error")),
+                                        + Format.count(sum(way.getValue(), EdgeStatus.Counts::requests), "request")
+                                        + ", "
+                                        + Format.count(sum(way.getValue(), EdgeStatus.Counts::errors), "error")),
                         faults(app).stream().map(fault -> "Not served: " + fault))
                 .toList();
     }
 
-    private static long sum(List<Json> routes, String field) {
-        return routes.stream().mapToLong(route -> route.get(field).number(0)).sum();
+    private static long sum(List<EdgeStatus.Route> routes, ToLongFunction<EdgeStatus.Counts> count) {
+        return routes.stream().map(EdgeStatus.Route::counts).mapToLong(count).sum();
     }
 
     /** The hosts and the port of a route. */
-    public static String ways(Json route) {
-        List<String> ways = new ArrayList<>(route.get("hosts").texts());
-        if (route.get("port").number(0) > 0) {
-            ways.add(route.get("mode").text("") + " :" + route.get("port").number(0));
+    public static String ways(EdgeStatus.Route route) {
+        List<String> ways = new ArrayList<>(route.hosts());
+        if (route.port() > 0) {
+            ways.add(route.mode() + " :" + route.port());
         }
         return ways.isEmpty() ? NO_WAY : String.join(", ", ways);
     }

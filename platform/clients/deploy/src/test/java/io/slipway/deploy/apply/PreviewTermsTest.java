@@ -42,6 +42,5 @@ class PreviewTermsTest {
                 .singleElement()
                 .asString()
                 .startsWith("/shop/pr/web would be at edge without the login");
-        assertThat(terms.sent().get("login").isMissing()).isTrue();
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.deploy.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.client.Release;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
@@ -9,6 +10,7 @@ import io.slipway.definitions.file.Specification;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
+import io.slipway.testing.Responses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +38,11 @@ class ClusterReleaseTest {
         boolean back = state.startsWith("roll") || request.path().endsWith("/abort");
         return HttpResponse.json(
                 200,
-                "{\"id\":\"r-1\",\"state\":\"" + state + "\",\"apps\":[{\"id\":\"/a\"}],\"deployments\":[\"d-1\""
-                        + (back ? ",\"d-2\"" : "") + "]}");
+                Responses.complete(
+                        "{\"id\":\"r-1\",\"state\":\"" + state
+                                + "\",\"apps\":[{\"id\":\"/a\"}],\"deployments\":[\"d-1\"" + (back ? ",\"d-2\"" : "")
+                                + "]}",
+                        Release.class));
     }
 
     private String interrupted(boolean rollBack) {

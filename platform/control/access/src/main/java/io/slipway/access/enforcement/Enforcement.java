@@ -194,13 +194,13 @@ public final class Enforcement {
     CompletableFuture<Report> change(Identity who, PolicyChange change) {
         return inventory.get().thenComposeAsync(present -> {
             Report expected = change.applyTo(judge(), present).answer();
-            if (change.dryRun()) {
+            if (change.body().dryRun()) {
                 return CompletableFuture.completedFuture(expected);
             }
             return assignUsers(expected.isolated().stream().map(Report.Isolated::path))
                     .thenCompose(done -> policies.change(state -> change.applyTo(judge().with(state), present)))
                     .thenApply(report -> {
-                        log(who, change.path().orElse("/"), change.summary());
+                        log(who, change.body().path().orElse("/"), change.summary());
                         return report;
                     });
         });

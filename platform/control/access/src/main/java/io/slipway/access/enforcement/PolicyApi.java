@@ -6,9 +6,10 @@ import io.slipway.access.permissions.Requester;
 import io.slipway.access.policy.Baseline;
 import io.slipway.access.policy.Permit;
 import io.slipway.access.policy.PolicyState;
-import io.slipway.access.policy.Rule;
 import io.slipway.access.teams.UnixUser;
 import io.slipway.access.users.AuthError;
+import io.slipway.client.Policies;
+import io.slipway.client.PolicyReport;
 import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -26,13 +27,11 @@ import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
-import io.slipway.json.JsonForms;
 import io.slipway.json.RecordFields;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.NotLeadingException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -43,41 +42,25 @@ public final class PolicyApi {
     private static final Routes<Enforcement> ROUTES = Routes.of(
             Route.of("listPolicies", "GET", PREFIX, Need.VIEW, "Lists the policies.")
                     .shows(Shows.OWN)
-                    .returns(200, All.class)
+                    .returns(200, Policies.Listing.class)
                     .by((api, request, path) -> answer(CompletableFuture.completedFuture(all(api.judge(), request)))),
             Route.of("getEffectivePolicy", "GET", PREFIX + "/effective", Need.VIEW, "Returns what applies to a path.")
                     .shows(Shows.OWN)
                     .query(Parameter.text("path", "A group, app or pod."))
-                    .returns(200, Effective.class)
+                    .returns(200, Policies.Effective.class)
                     .by((api, request, path) ->
                             answer(CompletableFuture.completedFuture(effective(api.judge(), request)))),
             Route.of("getPolicyReport", "GET", PREFIX + "/report", Need.OPERATE, "Lists what breaks its policy.")
-                    .returns(200, Report.class)
-                    .by((api, request, path) -> answer(api.report())),
+                    .returns(200, PolicyReport.class)
+                    .by((api, request, path) -> answer(api.report().thenApply(Report::response))),
             Route.of("changePolicies", "POST", PREFIX, Need.ADMINISTER, "Changes or enforces policies.")
-                    .reads(PolicyChange.class)
-                    .returns(200, Report.class)
-                    .by((api, request, path) -> answer(api.change(who(request), change(request)))));
+                    .reads(Policies.Update.class)
+                    .returns(200, PolicyReport.class)
+                    .by((api, request, path) ->
+                            answer(api.change(who(request), change(request)).thenApply(Report::response))));
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of("policies", PREFIX).serves(ROUTES);
-
-    private static final JsonCodec JSON =
-            new JsonCodec(JsonForms.text(PathId.class, PathId::absolute), JsonForms.text(Permit.class, Permit::parse));
-
-    private record Entry(PathId path, boolean confined, List<Rule> rules, int storageMb) {}
-
-    private record All(boolean enforce, boolean hideDefinitions, List<Entry> policies) {}
-
-    /** @param policies those at, above and below the path */
-    private record Effective(
-            PathId path,
-            boolean enforce,
-            boolean confined,
-            Optional<String> user,
-            int storageMb,
-            List<Entry> policies,
-            List<Permit> baseline) {}
 
     private PolicyApi() {}
 
@@ -96,33 +79,39 @@ public final class PolicyApi {
         return request.attached(Requester.class).orElseThrow().identity();
     }
 
-    private static All all(Judge judge, HttpRequest request) {
-        return new All(
+    private static Policies.Listing all(Judge judge, HttpRequest request) {
+        return new Policies.Listing(
                 judge.policies().enforces(),
                 judge.policies().hidesDefinitions(),
                 entries(judge, PathId.ROOT, Sight.of(request)));
     }
 
-    private static Effective effective(Judge judge, HttpRequest request) {
+    private static Policies.Effective effective(Judge judge, HttpRequest request) {
         PathId path = PolicyChange.path(request.query().first("path").orElse("/"));
-        return new Effective(
-                path,
+        return new Policies.Effective(
+                path.toString(),
                 judge.policies().enforces(),
                 judge.confines(path),
                 judge.teams().unixUser(path).map(UnixUser::name),
                 judge.policies().storageMb(path),
                 entries(judge, path, Sight.of(request)),
-                Baseline.PERMITS);
+                Baseline.PERMITS.stream().map(Permit::toString).toList());
     }
 
     /** Rules tell what workloads ask for, so they are hidden with the definitions. */
-    private static List<Entry> entries(Judge judge, PathId around, Sight sight) {
+    private static List<Policies.Policy> entries(Judge judge, PathId around, Sight sight) {
         PolicyState state = judge.policies();
         return state.policies().keySet().stream()
                 .filter(path -> areRelated(path, around))
                 .filter(path -> path.isRoot() || sight.sees(path.toString()))
-                .map(path ->
-                        new Entry(path, judge.confines(path), state.at(path).rules(), state.storageMb(path)))
+                .map(path -> new Policies.Policy(
+                        path.toString(),
+                        judge.confines(path),
+                        state.at(path).rules().stream()
+                                .map(rule -> new Policies.Rule(
+                                        rule.allow(), rule.permit().toString()))
+                                .toList(),
+                        state.storageMb(path)))
                 .toList();
     }
 
@@ -132,14 +121,14 @@ public final class PolicyApi {
 
     private static PolicyChange change(HttpRequest request) {
         JsonNode body = ParsedBody.take(request, JsonNode.class, Json::parse);
-        RecordFields.unknownAtTop(body, PolicyChange.class).forEach(field -> {
+        RecordFields.unknownAtTop(body, Policies.Update.class).forEach(field -> {
             throw ApiError.badRequest(field.inWords());
         });
-        return JSON.read(body, PolicyChange.class);
+        return new PolicyChange(JsonCodec.PLAIN.read(body, Policies.Update.class));
     }
 
     private static CompletionStage<HttpResponse> answer(CompletableFuture<?> work) {
-        return work.thenApply(value -> HttpResponse.json(200, JSON.bytes(value)));
+        return work.thenApply(value -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(value)));
     }
 
     /** Lets the routes of policies and teams answer in one way, whichever component has refused a change. */

@@ -6,35 +6,18 @@ import io.slipway.access.policy.Policy;
 import io.slipway.access.policy.PolicyState;
 import io.slipway.access.policy.Rule;
 import io.slipway.access.policy.Wish;
+import io.slipway.client.Policies.Update;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.text.WrittenId;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What an admin changes with one request. Rules are applied in the order reset, deny, allow.
- *
- * @param rules such as {@code allow root}, oldest first; they replace all that the path has
- * @param allowExisting whether each workload that would be refused gets rules for what it asks for
- * @param force whether the change is made although workloads would be refused
- */
-record PolicyChange(
-        Optional<String> path,
-        boolean reset,
-        List<String> deny,
-        List<String> allow,
-        Optional<List<String>> rules,
-        Optional<Integer> storageMb,
-        Optional<Boolean> enforce,
-        Optional<Boolean> hideDefinitions,
-        boolean allowExisting,
-        boolean force,
-        boolean dryRun) {
+/** Checks and applies what an admin changes with one request. */
+record PolicyChange(Update body) {
     private static final int RULES_MAX = 1000;
     private static final int STORAGE_MAX_MB = 1 << 16;
     private static final int PATH_MAX = 1024;
@@ -76,15 +59,20 @@ record PolicyChange(
 
     /** @throws ApiError if it is not valid, or would refuse workloads */
     Policies.Changed<Report> applyTo(Judge before, Inventory inventory) {
-        PolicyState next = enforce.orElse(false) ? inventory.enforced(before.policies()) : before.policies();
-        next = next.withSwitches(enforce.orElse(next.enforces()), hideDefinitions.orElse(next.hidesDefinitions()));
-        if (reset || rules.isPresent() || storageMb.isPresent() || !deny.isEmpty() || !allow.isEmpty()) {
-            next = next.with(path(path.orElse("")), this::applyTo);
+        PolicyState next = body.enforce().orElse(false) ? inventory.enforced(before.policies()) : before.policies();
+        next = next.withSwitches(
+                body.enforce().orElse(next.enforces()), body.hideDefinitions().orElse(next.hidesDefinitions()));
+        if (body.reset()
+                || body.rules().isPresent()
+                || body.storageMb().isPresent()
+                || !body.deny().isEmpty()
+                || !body.allow().isEmpty()) {
+            next = next.with(path(body.path().orElse("")), this::applyTo);
         }
         List<Workload> workloads = inventory.workloads();
         next = keepingConfined(before, next, workloads, inventory.developed());
         Report report = Report.ofChange(workloads, before, before.with(next));
-        if (allowExisting) {
+        if (body.allowExisting()) {
             for (Report.Refused workload : report.refused()) {
                 for (Wish wish : workload.wishes()) {
                     next = next.allows(workload.path(), wish.permit())
@@ -92,14 +80,16 @@ record PolicyChange(
                             : next.with(workload.path(), policy -> policy.with(new Rule(true, wish.permit())));
                 }
             }
-        } else if (!force && !dryRun) {
+        } else if (!body.force() && !body.dryRun()) {
             report.requireNoneRefused("Change them first, or repeat this with --allow-existing"
                     + " to let them keep what they have, or with --force.");
         }
         return new Policies.Changed<>(next, report);
     }
 
-    /** While a rule decides whether a path is confined, developers leave no mark there. So they get it when it goes. */
+    /**
+     * While a rule decides whether a path is confined, developers leave no mark there. So they get it when it goes.
+     */
     private static PolicyState keepingConfined(
             Judge before, PolicyState after, List<Workload> workloads, Set<PathId> developed) {
         PolicyState next = after;
@@ -116,27 +106,27 @@ record PolicyChange(
     }
 
     private Policy applyTo(Policy present) {
-        Policy policy = reset ? present.cleared() : present;
-        if (rules.isPresent()) {
-            policy = withRules(policy, rules.get());
+        Policy policy = body.reset() ? present.cleared() : present;
+        if (body.rules().isPresent()) {
+            policy = withRules(policy, body.rules().get());
         }
-        if (policy.rules().size() + deny.size() + allow.size() > RULES_MAX) {
+        if (policy.rules().size() + body.deny().size() + body.allow().size() > RULES_MAX) {
             throw tooManyRules();
         }
-        for (String text : deny) {
+        for (String text : body.deny()) {
             policy = policy.with(new Rule(false, permit(text)));
         }
-        for (String text : allow) {
+        for (String text : body.allow()) {
             policy = policy.with(new Rule(true, permit(text)));
         }
-        if (storageMb.isPresent()
-                && (storageMb.get() < 1
-                        || storageMb.get() > STORAGE_MAX_MB
-                        || path(path.orElse("")).segments().size() > 1)) {
-            throw ApiError.badRequest("a storage budget of " + storageMb.get() + " MB for " + path.orElse("")
-                    + ": expected 1 to " + STORAGE_MAX_MB + ", for / or a top-level path");
+        if (body.storageMb().isPresent()
+                && (body.storageMb().get() < 1
+                        || body.storageMb().get() > STORAGE_MAX_MB
+                        || path(body.path().orElse("")).segments().size() > 1)) {
+            throw ApiError.badRequest("a storage budget of " + body.storageMb().get() + " MB for "
+                    + body.path().orElse("") + ": expected 1 to " + STORAGE_MAX_MB + ", for / or a top-level path");
         }
-        return policy.withStorage(storageMb.orElse(policy.storageMb()));
+        return policy.withStorage(body.storageMb().orElse(policy.storageMb()));
     }
 
     private static Permit permit(@Nullable String text) {
@@ -150,14 +140,14 @@ record PolicyChange(
     /** For the event log. */
     String summary() {
         return Stream.of(
-                        Stream.of("reset").filter(any -> reset),
-                        rules.stream().map(all -> "rules " + all),
-                        deny.stream().map(text -> "deny " + text),
-                        allow.stream().map(text -> "allow " + text),
-                        storageMb.stream().map(size -> "storage " + size + " MB"),
-                        enforce.stream().map(on -> on ? "enforce" : "report only"),
-                        hideDefinitions.stream().map(on -> on ? "hide definitions" : "show definitions"),
-                        Stream.of("allow existing").filter(any -> allowExisting))
+                        Stream.of("reset").filter(any -> body.reset()),
+                        body.rules().stream().map(all -> "rules " + all),
+                        body.deny().stream().map(text -> "deny " + text),
+                        body.allow().stream().map(text -> "allow " + text),
+                        body.storageMb().stream().map(size -> "storage " + size + " MB"),
+                        body.enforce().stream().map(on -> on ? "enforce" : "report only"),
+                        body.hideDefinitions().stream().map(on -> on ? "hide definitions" : "show definitions"),
+                        Stream.of("allow existing").filter(any -> body.allowExisting()))
                 .flatMap(words -> words)
                 .collect(Collectors.joining(", "));
     }

@@ -1,6 +1,7 @@
 package io.slipway.access.enforcement;
 
 import io.slipway.access.policy.Wish;
+import io.slipway.client.PolicyReport;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import java.util.ArrayList;
@@ -72,6 +73,25 @@ record Report(boolean enforce, List<Refused> refused, List<Isolated> isolated, L
                         .map(one -> new Isolated(one.path(), one.kind()))
                         .toList(),
                 List.of());
+    }
+
+    PolicyReport response() {
+        return new PolicyReport(
+                enforce,
+                refused.stream()
+                        .map(one -> new PolicyReport.Refused(
+                                one.path.toString(),
+                                one.kind,
+                                one.wishes.stream()
+                                        .map(wish -> new PolicyReport.Power(
+                                                wish.field(), wish.permit().toString()))
+                                        .toList(),
+                                one.command))
+                        .toList(),
+                isolated.stream()
+                        .map(one -> new PolicyReport.Isolated(one.path.toString(), one.kind))
+                        .toList(),
+                names);
     }
 
     Report withNames(List<String> conflicts) {

@@ -1,17 +1,17 @@
 package io.slipway.access.http;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.AuthError;
 import io.slipway.access.users.Directory;
 import io.slipway.access.users.IdentityKeys;
+import io.slipway.client.Auth.Discovery;
+import io.slipway.client.Auth.IssuerChange;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Publishes what others need to verify the tokens of tasks; see {@code docs/apps/secrets.md}. */
@@ -34,17 +34,6 @@ record IdentityApi(Directory directory, Tokens tokens) {
                     .reads(IssuerChange.class)
                     .returns(200, Discovery.class)
                     .by((api, request, path) -> api.change(Bodies.read(request, IssuerChange.class))));
-
-    private record IssuerChange(Optional<String> issuer, boolean rotate) {}
-
-    private record Discovery(
-            String issuer,
-            @JsonProperty("jwks_uri") String keys,
-            @JsonProperty("response_types_supported") List<String> responses,
-            @JsonProperty("subject_types_supported") List<String> subjects,
-
-            @JsonProperty("id_token_signing_alg_values_supported")
-            List<String> algorithms) {}
 
     private IdentityKeys keys() {
         return directory

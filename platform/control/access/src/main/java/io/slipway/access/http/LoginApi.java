@@ -1,11 +1,14 @@
 package io.slipway.access.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.access.login.Login;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.AuthError;
+import io.slipway.client.Auth.Credentials;
+import io.slipway.client.Auth.Session;
+import io.slipway.client.json.Json;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -15,15 +18,13 @@ import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Parameter;
 import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
-import io.slipway.http.paths.Tree;
-import io.slipway.json.Json;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.time.Clock;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Logins: {@code POST /acs/api/v1/auth/login} for programs, {@code /login} for browsers. Every master can handle them.
@@ -55,14 +56,6 @@ final class LoginApi {
                     .returns(303)
                     .by((api, request, path) -> api.byForm(request)));
 
-    private record Credentials(
-            Optional<String> uid,
-            Optional<String> password,
-            Optional<String> token,
-            @Tree("whole") Optional<JsonNode> exp) {}
-
-    record Session(@Nullable String uid, String token) {}
-
     private final TokenIssuer tokenIssuer;
     private final Clock clock;
     private final boolean secure;
@@ -92,14 +85,16 @@ final class LoginApi {
                         ? tokenIssuer.byPassword(request, uid, password, until)
                         : tokenIssuer.byServiceToken(request, uid, token, until))
                 .thenApply(issued -> {
-                    HttpResponse answer = Bodies.json(200, new Session(null, issued.text()));
+                    HttpResponse answer = Bodies.json(200, new Session("", issued.text()));
                     return answer.withHeaders(answer.headers().with("Set-Cookie", cookie(issued)));
                 });
     }
 
-    private Instant until(JsonNode exp) {
-        boolean valid = exp.isNumber() && exp.canConvertToLong() && exp.longValue() < Integer.MAX_VALUE * 100L;
-        Instant until = valid ? Instant.ofEpochSecond(exp.longValue()) : Instant.MIN;
+    private Instant until(Json exp) {
+        Instant until = exp.number()
+                .filter(seconds -> seconds.abs().compareTo(BigDecimal.valueOf(Integer.MAX_VALUE * 100L)) < 0)
+                .map(seconds -> Instant.ofEpochSecond(seconds.longValue()))
+                .orElse(Instant.MIN);
         if (!until.isAfter(clock.now())) {
             throw AuthError.invalid(
                     "field 'exp': expected when the token is to end, in seconds since 1970 and after now ("
@@ -171,7 +166,7 @@ final class LoginApi {
     }
 
     private ObjectNode providers() {
-        ObjectNode providers = Json.object();
+        ObjectNode providers = JsonNodeFactory.instance.objectNode();
         provider(
                 providers.putObject("dcos-users"),
                 "dcos-uid-password",

@@ -4,6 +4,7 @@ import io.slipway.access.sso.LoginAttempt;
 import io.slipway.access.sso.SingleSignOn;
 import io.slipway.access.users.AuthError;
 import io.slipway.access.users.Provider;
+import io.slipway.client.Auth;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Need;
@@ -23,18 +24,20 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /acs/api/v1/sso}: the settings of single sign-on. For admins only; it never returns the client secret. */
+/**
+ * {@code /acs/api/v1/sso}: the settings of single sign-on. For admins only; it never returns the client secret.
+ */
 record SsoApi(SingleSignOn sso) {
     static final String PATH = "/acs/api/v1/sso";
 
     static final Routes<SsoApi> ROUTES = Routes.of(
             Route.of("getSso", "GET", PATH, Need.ADMINISTER, "Returns the settings of single sign-on.")
-                    .returns(200, View.class)
+                    .returns(200, Auth.Sso.class)
                     .by((api, request, path) -> CompletableFuture.completedFuture(
                             api.view(api.sso.provider().orElseThrow(SsoApi::off)))),
             Route.of("changeSso", "PATCH", PATH, Need.ADMINISTER, "Sets up or changes single sign-on.")
-                    .reads(Change.class)
-                    .returns(200, View.class)
+                    .reads(Auth.SsoChange.class)
+                    .returns(200, Auth.Sso.class)
                     .by((api, request, path) -> api.configure(api.changed(read(request)))),
             Route.of("deleteSso", "DELETE", PATH, Need.ADMINISTER, "Removes single sign-on with its users.")
                     .returns(204)
@@ -67,44 +70,6 @@ record SsoApi(SingleSignOn sso) {
             Duration.ofHours(12),
             "");
 
-    /** A request. What it leaves out stays as it is. */
-    private record Change(
-            Optional<String> issuer,
-            Optional<String> clientId,
-            Optional<String> clientSecret,
-            Optional<String> ca,
-            List<String> addresses,
-            List<String> scopes,
-            Optional<String> nameClaim,
-            Optional<String> groupsClaim,
-            Map<String, String> parameters,
-            List<RoleOfGroup> addRoles,
-            List<RoleOfGroup> removeRoles,
-            Optional<Long> recheckSeconds,
-            Optional<Long> validSeconds) {}
-
-    private record RoleOfGroup(String group, String role, Optional<String> path) {
-        Provider.GroupRole parsed() {
-            return new Provider.GroupRole(required("group", group), UsersApi.grant(role, path.orElse("/")));
-        }
-    }
-
-    private record View(
-            String issuer,
-            String clientId,
-            boolean hasClientSecret,
-            boolean hasCa,
-            List<String> addresses,
-            List<String> redirectUris,
-            List<String> scopes,
-            String nameClaim,
-            String groupsClaim,
-            Optional<Map<String, String>> parameters,
-            List<RoleOfGroup> roles,
-            long recheckSeconds,
-            long validSeconds,
-            String problem) {}
-
     static AuthError off() {
         return new AuthError(
                 404,
@@ -128,14 +93,14 @@ record SsoApi(SingleSignOn sso) {
     }
 
     /** Some providers have numbers as the ids of clients, so values are converted to text. */
-    private static Change read(HttpRequest request) {
-        return Bodies.convert(Bodies.object(request, Change.class), Change.class);
+    private static Auth.SsoChange read(HttpRequest request) {
+        return Bodies.convert(Bodies.object(request, Auth.SsoChange.class), Auth.SsoChange.class);
     }
 
     /** The secret, the users and the names of groups belong to one issuer, so that cannot be changed. */
-    private Provider changed(Change change) {
+    private Provider changed(Auth.SsoChange change) {
         Provider old = sso.provider().orElse(DEFAULTS);
-        String issuer = url("issuer", change.issuer.orElse(old.issuer())).toString();
+        String issuer = url("issuer", change.issuer().orElse(old.issuer())).toString();
         if (!old.issuer().isEmpty() && !old.issuer().equals(issuer)) {
             throw new AuthError(
                     409,
@@ -143,14 +108,14 @@ record SsoApi(SingleSignOn sso) {
                     "single sign-on uses the issuer " + old.issuer()
                             + ". To use another one, first remove it with its users: slipway auth sso remove");
         }
-        List<String> addresses = change.addresses.isEmpty()
+        List<String> addresses = change.addresses().isEmpty()
                 ? old.addresses()
-                : change.addresses.stream().map(SsoApi::address).distinct().toList();
+                : change.addresses().stream().map(SsoApi::address).distinct().toList();
         if (addresses.isEmpty()) {
             throw AuthError.invalid("addresses: expected at least one at which browsers reach this cluster");
         }
-        Duration recheck = change.recheckSeconds.map(Duration::ofSeconds).orElse(old.recheck());
-        Duration valid = change.validSeconds.map(Duration::ofSeconds).orElse(old.validFor());
+        Duration recheck = change.recheckSeconds().map(Duration::ofSeconds).orElse(old.recheck());
+        Duration valid = change.validSeconds().map(Duration::ofSeconds).orElse(old.validFor());
         if (recheck.compareTo(SingleSignOn.PERIOD) < 0
                 || recheck.compareTo(valid.dividedBy(2)) > 0
                 || valid.compareTo(TIME_MAX) > 0) {
@@ -160,9 +125,9 @@ record SsoApi(SingleSignOn sso) {
         }
         return new Provider(
                 issuer,
-                required("clientId", change.clientId.orElse(old.clientId())),
-                change.clientSecret.orElse(old.clientSecret()).strip(),
-                change.ca.orElse(old.authority()),
+                required("clientId", change.clientId().orElse(old.clientId())),
+                change.clientSecret().orElse(old.clientSecret()).strip(),
+                change.ca().orElse(old.authority()),
                 addresses,
                 claims(change, old.claims()),
                 roles(change, old),
@@ -171,39 +136,45 @@ record SsoApi(SingleSignOn sso) {
                 old.key().isEmpty() ? sso.random() + sso.random() : old.key());
     }
 
-    private static Provider.ClaimNames claims(Change change, Provider.ClaimNames old) {
-        change.scopes.forEach(scope -> required("scopes", scope));
+    private static Provider.ClaimNames claims(Auth.SsoChange change, Provider.ClaimNames old) {
+        change.scopes().forEach(scope -> required("scopes", scope));
         return new Provider.ClaimNames(
-                change.scopes.isEmpty() ? old.scopes() : change.scopes,
-                required("nameClaim", change.nameClaim.orElse(old.name())),
-                required("groupsClaim", change.groupsClaim.orElse(old.groups())),
+                change.scopes().isEmpty() ? old.scopes() : change.scopes(),
+                required("nameClaim", change.nameClaim().orElse(old.name())),
+                required("groupsClaim", change.groupsClaim().orElse(old.groups())),
                 parameters(change, old));
     }
 
     /** An empty value removes a parameter. */
-    private static Map<String, String> parameters(Change change, Provider.ClaimNames old) {
+    private static Map<String, String> parameters(Auth.SsoChange change, Provider.ClaimNames old) {
         Map<String, String> all = new HashMap<>(old.parameters());
-        for (String name : change.parameters.keySet()) {
+        for (String name : change.parameters().keySet()) {
             if (!name.matches("[\\w.-]+") || OWN_PARAMETERS.contains(name)) {
                 throw AuthError.invalid("parameters '" + name
                         + "': expected a name such as access_type, and none that Slipway sets itself");
             }
         }
-        all.putAll(change.parameters);
+        all.putAll(change.parameters());
         all.values().removeIf(value -> value == null || value.isEmpty());
         return all;
     }
 
-    private static List<Provider.GroupRole> roles(Change change, Provider old) {
+    private static List<Provider.GroupRole> roles(Auth.SsoChange change, Provider old) {
         List<Provider.GroupRole> roles = new ArrayList<>(old.roles());
-        for (RoleOfGroup role : change.removeRoles) {
-            if (!roles.remove(role.parsed())) {
-                throw AuthError.invalid("the group '" + role.group + "' is not "
-                        + role.parsed().grant() + "; see 'slipway auth sso show'");
+        for (Auth.GroupRole role : change.removeRoles()) {
+            if (!roles.remove(parsed(role))) {
+                throw AuthError.invalid("the group '" + role.group() + "' is not "
+                        + parsed(role).grant() + "; see 'slipway auth sso show'");
             }
         }
-        change.addRoles.forEach(role -> roles.add(role.parsed()));
+        change.addRoles().forEach(role -> roles.add(parsed(role)));
         return roles;
+    }
+
+    private static Provider.GroupRole parsed(Auth.GroupRole role) {
+        return new Provider.GroupRole(
+                required("group", role.group()),
+                UsersApi.grant(role.role(), role.path().orElse("/")));
     }
 
     private static String required(String field, @Nullable String value) {
@@ -241,13 +212,13 @@ record SsoApi(SingleSignOn sso) {
     }
 
     private HttpResponse view(Provider provider) {
-        List<RoleOfGroup> roles = provider.roles().stream()
-                .map(one -> new RoleOfGroup(
+        List<Auth.GroupRole> roles = provider.roles().stream()
+                .map(one -> new Auth.GroupRole(
                         one.group(),
                         one.grant().role().word(),
                         Optional.of(one.grant().path().toString())))
                 .toList();
-        View view = new View(
+        Auth.Sso view = new Auth.Sso(
                 provider.issuer(),
                 provider.clientId(),
                 !provider.clientSecret().isEmpty(),
@@ -257,7 +228,7 @@ record SsoApi(SingleSignOn sso) {
                 provider.claims().scopes(),
                 provider.claims().name(),
                 provider.claims().groups(),
-                Optional.of(provider.claims().parameters()).filter(all -> !all.isEmpty()),
+                provider.claims().parameters(),
                 roles,
                 provider.recheck().toSeconds(),
                 provider.validFor().toSeconds(),

@@ -6,6 +6,7 @@ import io.slipway.access.sso.SingleSignOn;
 import io.slipway.access.users.AuthError;
 import io.slipway.access.users.Provider;
 import io.slipway.access.users.User;
+import io.slipway.client.Auth;
 import io.slipway.http.Headers;
 import io.slipway.http.HtmlPage;
 import io.slipway.http.HttpRequest;
@@ -72,11 +73,9 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
                     .returns(303)
                     .by((api, request, path) -> api.forBrowser(() -> api.finish(request))),
             Route.of("redeemSsoCode", "POST", REDEEM, Need.OPEN, "Exchanges the code of a command for a token.")
-                    .reads(Code.class)
-                    .returns(200, LoginApi.Session.class)
+                    .reads(Auth.SsoCode.class)
+                    .returns(200, Auth.Session.class)
                     .by((api, request, path) -> CompletableFuture.completedFuture(api.redeem(request))));
-
-    private record Code(Optional<String> code, Optional<String> verifier) {}
 
     private Provider provider() {
         return sso.provider()
@@ -84,7 +83,9 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
                         issuer.lag().awaited().get().map(AuthError::noLeader).orElseGet(SsoApi::off));
     }
 
-    /** The cookie must be set by the host to which the provider returns, so the browser may have to go there first. */
+    /**
+     * The cookie must be set by the host to which the provider returns, so the browser may have to go there first.
+     */
     private CompletableFuture<HttpResponse> start(HttpRequest request) {
         Provider provider = provider();
         String host = request.headers().first("Host").orElse("").toLowerCase(Locale.ROOT);
@@ -174,7 +175,7 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
     }
 
     private HttpResponse redeem(HttpRequest request) {
-        Code body = Bodies.read(request, Code.class);
+        Auth.SsoCode body = Bodies.read(request, Auth.SsoCode.class);
         User user = new Seals(provider())
                 .open(Sha256.of(body.verifier().orElse("")), body.code().orElse(""), clock.now())
                 .map(text -> text.split(" ", 2))
@@ -187,7 +188,7 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
                                 + CODE_TIME.toMinutes() + " minutes; log in again"));
         return Bodies.json(
                 200,
-                new LoginApi.Session(
+                new Auth.Session(
                         user.uid(), issuer.newToken(request, user, Instant.MAX).text()));
     }
 

@@ -1,7 +1,5 @@
 package io.slipway.access.http;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.access.login.Login;
 import io.slipway.access.permissions.Identity;
 import io.slipway.access.tokens.Sessions;
@@ -12,6 +10,10 @@ import io.slipway.access.users.CiAccounts;
 import io.slipway.access.users.Directory;
 import io.slipway.access.users.SigningKey;
 import io.slipway.access.users.User;
+import io.slipway.client.Auth;
+import io.slipway.client.Auth.Account;
+import io.slipway.client.Auth.NewToken;
+import io.slipway.client.Auth.PasswordChange;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -30,9 +32,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/** The caller's own login, password and API tokens; for admins also the tokens of other users and the signing keys. */
+/**
+ * The caller's own login, password and API tokens; for admins also the tokens of other users and the signing keys.
+ */
 final class TokensApi {
     private static final String AUTH = "/acs/api/v1/auth";
     private static final String TOKENS = "/acs/api/v1/tokens";
@@ -74,7 +77,7 @@ final class TokensApi {
                             Need.LOGIN,
                             "Lists API tokens; admins see those of all, owners also those of CI accounts.")
                     .query(Parameter.text("uid", "Those of this user."), Parameter.flag("all", "Those of all users."))
-                    .returns(200, TokenList.class)
+                    .returns(200, Auth.Tokens.class)
                     .by((api, request, path) -> api.asUser(request, caller -> api.list(request, caller))),
             Route.of(
                             "createToken",
@@ -83,7 +86,7 @@ final class TokensApi {
                             Need.LOGIN,
                             "Creates an API token: admins for anybody, owners also for CI accounts.")
                     .reads(NewToken.class)
-                    .returns(201, TokenRow.class)
+                    .returns(201, Auth.Token.class)
                     .by((api, request, path) -> api.asUser(request, caller -> api.create(request, caller))),
             Route.of(
                             "revokeToken",
@@ -94,34 +97,9 @@ final class TokensApi {
                     .returns(204)
                     .by((api, request, path) -> api.asUser(request, caller -> api.revoke(caller, path.get("id")))));
 
-    private record Account(
-            String uid,
-            @JsonProperty("is_service") boolean service,
-            @JsonProperty("api_token") boolean apiToken,
-            Instant expires,
-            @JsonUnwrapped UsersApi.@Nullable Origin origin,
-            Optional<List<UsersApi.GrantRow>> grants) {}
-
-    private record PasswordChange(
-            Optional<String> old, @JsonProperty("new") Optional<String> next) {}
-
     private record KeyList(List<KeyRow> array) {}
 
     private record KeyRow(String id, Instant created, boolean signs) {}
-
-    private record NewToken(Optional<String> name, Optional<String> expires, Optional<String> uid) {}
-
-    private record TokenList(List<TokenRow> array) {}
-
-    /** @param token its text, only when it is created */
-    private record TokenRow(
-            String id,
-            String uid,
-            String name,
-            Instant created,
-            Instant expires,
-            Optional<Instant> used,
-            @Nullable String token) {}
 
     private final Callers callers;
     private final Directory directory;
@@ -169,7 +147,7 @@ final class TokensApi {
                         who.kind() == Identity.Kind.SERVICE,
                         caller.api(),
                         caller.expires(),
-                        user.map(users::origin).orElse(null),
+                        user.map(users::origin).orElse(Auth.Origin.NONE),
                         user.map(any -> UsersApi.grants(who.grants()))));
     }
 
@@ -205,11 +183,11 @@ final class TokensApi {
         if ((all || !manages(caller, uid)) && !caller.identity().mayAdminister()) {
             throw forbidden("tokens of others are for admins");
         }
-        List<TokenRow> rows = directory.accounts().tokens().stream()
+        List<Auth.Token> rows = directory.accounts().tokens().stream()
                 .filter(token -> all || token.uid().equals(uid))
-                .map(token -> token(token, null))
+                .map(token -> token(token, ""))
                 .toList();
-        return done(200, new TokenList(rows));
+        return done(200, new Auth.Tokens(rows));
     }
 
     private CompletableFuture<HttpResponse> create(HttpRequest request, Caller.Known caller) {
@@ -278,8 +256,8 @@ final class TokensApi {
         return new KeyRow(key.id(), key.created(), key.signs());
     }
 
-    private static TokenRow token(ApiToken token, @Nullable String text) {
-        return new TokenRow(
+    private static Auth.Token token(ApiToken token, String text) {
+        return new Auth.Token(
                 token.id(), token.uid(), token.name(), token.created(), token.expires(), token.used(), text);
     }
 

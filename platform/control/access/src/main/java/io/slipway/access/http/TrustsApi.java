@@ -5,6 +5,9 @@ import io.slipway.access.sso.TokenExchange;
 import io.slipway.access.users.AuthError;
 import io.slipway.access.users.Directory;
 import io.slipway.access.users.Trust;
+import io.slipway.client.Auth;
+import io.slipway.client.Auth.Exchange;
+import io.slipway.client.Auth.Exchanged;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Need;
@@ -12,7 +15,6 @@ import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.runtime.loop.Failures;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,10 +28,10 @@ record TrustsApi(Callers callers, Directory directory, TokenExchange exchange, A
 
     static final Routes<TrustsApi> ROUTES = Routes.of(
             Route.of("listTrusts", "GET", PATH, Need.ADMINISTER, "Lists the issuers that accounts trust.")
-                    .returns(200, TrustList.class)
+                    .returns(200, Auth.Trusts.class)
                     .by((api, request, path) -> CompletableFuture.completedFuture(api.list())),
             Route.of("putTrust", "PUT", ONE, Need.ADMINISTER, "Creates or replaces a trust, and ends its tokens.")
-                    .reads(TrustTerms.class)
+                    .reads(Auth.Trust.class)
                     .returns(204)
                     .by((api, request, path) -> api.put(request, path.get("name"))),
             Route.of("deleteTrust", "DELETE", ONE, Need.ADMINISTER, "Removes a trust, and ends its tokens.")
@@ -41,29 +43,14 @@ record TrustsApi(Callers callers, Directory directory, TokenExchange exchange, A
                     .returns(200, Exchanged.class)
                     .by((api, request, path) -> api.exchange(request)));
 
-    private record TrustTerms(
-            String account,
-            String issuer,
-            Map<String, String> claims,
-            Optional<String> audience,
-            Optional<String> ca,
-            Optional<String> preview,
-            Optional<Long> seconds) {}
-
-    private record TrustList(Map<String, TrustTerms> trusts) {}
-
-    private record Exchange(Optional<String> token, Optional<String> trust, Optional<String> preview) {}
-
-    private record Exchanged(String token, String uid, String trust, Optional<String> preview, Instant expires) {}
-
     private HttpResponse list() {
-        Map<String, TrustTerms> all = new TreeMap<>();
+        Map<String, Auth.Trust> all = new TreeMap<>();
         directory
                 .accounts()
                 .trusts()
                 .forEach((name, one) -> all.put(
                         name,
-                        new TrustTerms(
+                        new Auth.Trust(
                                 one.account(),
                                 one.issuer(),
                                 one.claims(),
@@ -71,7 +58,7 @@ record TrustsApi(Callers callers, Directory directory, TokenExchange exchange, A
                                 given(one.authority()),
                                 given(one.preview()),
                                 Optional.of(one.life().toSeconds()))));
-        return Bodies.json(200, new TrustList(all));
+        return Bodies.json(200, new Auth.Trusts(all));
     }
 
     private static Optional<String> given(String text) {
@@ -79,7 +66,7 @@ record TrustsApi(Callers callers, Directory directory, TokenExchange exchange, A
     }
 
     private CompletableFuture<HttpResponse> put(HttpRequest request, String name) {
-        TrustTerms terms = Bodies.read(request, TrustTerms.class);
+        Auth.Trust terms = Bodies.read(request, Auth.Trust.class);
         if (callers.of(request) instanceof Caller.Known known && known.api()) {
             throw new AuthError(
                     403,

@@ -1,7 +1,5 @@
 package io.slipway.access.http;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Role;
@@ -10,6 +8,9 @@ import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.AuthError;
 import io.slipway.access.users.Directory;
 import io.slipway.access.users.User;
+import io.slipway.client.Auth;
+import io.slipway.client.Auth.Origin;
+import io.slipway.client.Auth.UserChange;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Precondition;
@@ -19,7 +20,6 @@ import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.text.WrittenId;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** {@code /acs/api/v1/users}: users, service accounts and their roles. For admins only. */
 final class UsersApi {
@@ -40,10 +39,10 @@ final class UsersApi {
     static final Routes<UsersApi> ROUTES = Routes.of(
             Route.of("listUsers", "GET", PATH, Need.ADMINISTER, "Lists users and service accounts.")
                     .query(Parameter.text("type", "With 'service', only service accounts."))
-                    .returns(200, UserList.class)
+                    .returns(200, Auth.Users.class)
                     .by((api, request, path) -> done(200, api.list(request))),
             Route.of("getUser", "GET", ONE, Need.ADMINISTER, "Returns a user.")
-                    .returns(200, UserRow.class)
+                    .returns(200, Auth.User.class)
                     .by((api, request, path) -> api.show(path.get("uid"))),
             Route.of("createUser", "PUT", ONE, Need.ADMINISTER, "Creates a user or a service account.")
                     .reads(UserChange.class)
@@ -65,52 +64,18 @@ final class UsersApi {
                     .by((api, request, path) -> done(
                             200, new GrantList(grants(api.find(path.get("uid")).grants())))),
             Route.of("grantRole", "PUT", GRANTS, Need.ADMINISTER, "Gives a user a role.")
-                    .reads(GrantRow.class)
+                    .reads(Auth.Grant.class)
                     .returns(204)
                     .by((api, request, path) -> noContent(() -> api.directory.grant(
                             path.get("uid"),
-                            Bodies.read(request, GrantRow.class).parsed(),
+                            parsed(Bodies.read(request, Auth.Grant.class)),
                             Precondition.of(request)))),
             Route.of("revokeRole", "DELETE", GRANTS, Need.ADMINISTER, "Takes a role from a user.")
                     .query(Parameter.text("role", "The role."), Parameter.text("path", "Its path; / without it."))
                     .returns(204)
                     .by((api, request, path) -> api.revoke(request, path.get("uid"))));
 
-    /** @param grants only for a new user, who is not created if one is refused */
-    private record UserChange(
-            Optional<String> description,
-            Optional<String> password,
-            @JsonProperty("public_key") Optional<String> publicKey,
-            List<GrantRow> grants) {}
-
-    private record UserList(List<UserRow> array) {}
-
-    private record UserRow(
-            String uid,
-            String url,
-            String description,
-            @JsonProperty("is_service") boolean service,
-            @JsonProperty("provider_type") String providerType,
-            @JsonProperty("provider_id") String providerId,
-            @JsonProperty("public_key") @Nullable String publicKey,
-            List<GrantRow> grants,
-            String version,
-            @JsonUnwrapped Origin origin) {}
-
-    /** What the provider has said about a user. */
-    record Origin(
-            @JsonProperty("confirmed_until") Optional<Instant> confirmedUntil,
-            Optional<List<String>> groups,
-            @JsonProperty("group_grants") Optional<List<GrantRow>> groupGrants,
-            @JsonProperty("is_remote") boolean remote) {}
-
-    private record GrantList(List<GrantRow> array) {}
-
-    record GrantRow(Optional<String> role, Optional<String> path) {
-        Grant parsed() {
-            return grant(role.orElse(""), path.orElse("/"));
-        }
-    }
+    private record GrantList(List<Auth.Grant> array) {}
 
     private final Directory directory;
     private final Sessions sessions;
@@ -124,10 +89,10 @@ final class UsersApi {
         this.cryptoExecutor = cryptoExecutor;
     }
 
-    private UserList list(HttpRequest request) {
+    private Auth.Users list(HttpRequest request) {
         boolean services =
                 request.query().first("type").filter("service"::equals).isPresent();
-        return new UserList(directory.accounts().users().stream()
+        return new Auth.Users(directory.accounts().users().stream()
                 .filter(user -> !services || user.isService())
                 .map(this::user)
                 .toList());
@@ -156,7 +121,7 @@ final class UsersApi {
                     "expected either a password, for a person, or a public_key (RSA, PEM), for a" + " service account");
         }
         User.check(uid, description);
-        List<Grant> grants = body.grants().stream().map(GrantRow::parsed).toList();
+        List<Grant> grants = body.grants().stream().map(UsersApi::parsed).toList();
         key.ifPresent(Tokens::publicKey);
         password.ifPresent(Passwords::check);
         return hashed(password)
@@ -180,8 +145,8 @@ final class UsersApi {
     }
 
     private CompletableFuture<HttpResponse> revoke(HttpRequest request, String uid) {
-        Grant grant =
-                new GrantRow(request.query().first("role"), request.query().first("path")).parsed();
+        Grant grant = parsed(
+                new Auth.Grant(request.query().first("role"), request.query().first("path")));
         return losing(uid, false, any -> directory.revoke(uid, grant, Precondition.of(request)));
     }
 
@@ -218,6 +183,10 @@ final class UsersApi {
                 : CompletableFuture.supplyAsync(() -> password.map(passwords::hash), cryptoExecutor);
     }
 
+    private static Grant parsed(Auth.Grant grant) {
+        return grant(grant.role().orElse(""), grant.path().orElse("/"));
+    }
+
     static Grant grant(String role, String path) {
         Role known = Role.of(role)
                 .orElseThrow(() -> AuthError.invalid(
@@ -232,15 +201,15 @@ final class UsersApi {
         }
     }
 
-    private UserRow user(User user) {
-        return new UserRow(
+    private Auth.User user(User user) {
+        return new Auth.User(
                 user.uid(),
                 PATH + "/" + user.uid(),
                 user.description(),
                 user.isService(),
                 user.remote().isPresent() ? "oidc" : "internal",
                 user.remote().isPresent() ? "sso" : "",
-                user.publicKey().isEmpty() ? null : user.publicKey(),
+                user.publicKey(),
                 grants(user.grants()),
                 user.version(),
                 origin(user));
@@ -252,14 +221,12 @@ final class UsersApi {
                         .map(remote -> directory.accounts().confirmedUntil(user).truncatedTo(ChronoUnit.SECONDS)),
                 user.remote().map(remote -> List.copyOf(remote.groups())),
                 user.remote().map(remote -> grants(sessions.grantsOfGroups(remote.groups()))),
-                user.remote().isPresent());
+                Optional.of(user.remote().isPresent()));
     }
 
-    static List<GrantRow> grants(List<Grant> grants) {
+    static List<Auth.Grant> grants(List<Grant> grants) {
         return grants.stream()
-                .map(grant -> new GrantRow(
-                        Optional.of(grant.role().word()),
-                        Optional.of(grant.path().toString())))
+                .map(grant -> Auth.Grant.of(grant.role().word(), grant.path().toString()))
                 .toList();
     }
 

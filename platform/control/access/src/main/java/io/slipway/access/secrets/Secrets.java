@@ -22,7 +22,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** The secret store: the shell of {@link SecretsCore}, in the log under the name {@code secrets}. Thread-safe. */
+/**
+ * The secret store: the shell of {@link SecretsCore}, in the log under the name {@code secrets}. Thread-safe.
+ */
 public final class Secrets {
     static final String PREFIX = "/secrets/v1";
 
@@ -78,7 +80,7 @@ public final class Secrets {
     }
 
     /** The API of DC/OS, with absolute paths. */
-    public HttpHandler api(SecretUser.Finder users) {
+    public HttpHandler api(SecretUserFinder users) {
         return SecretsApi.ROUTES
                 .router(new SecretsApi(this, users))
                 .onFailure(NotLeadingException.class, RetryResponses::unavailable);

@@ -2,6 +2,9 @@ package io.slipway.access.secrets;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.access.users.AuthError;
+import io.slipway.client.Secret;
+import io.slipway.client.Secret.Content;
+import io.slipway.client.Secret.Value;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -23,12 +26,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /secrets/v1/secret/default/<path>} as in DC/OS, with details, versions and rollbacks. A value can also be
@@ -36,22 +39,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @see <a href="https://docs.d2iq.com/mesosphere/dcos/2.2/security/ent/secrets/secrets-api/">DC/OS: secrets API</a>
  */
-record SecretsApi(Secrets secrets, SecretUser.Finder users) {
+record SecretsApi(Secrets secrets, SecretUserFinder users) {
     private static final String STORE = Secrets.PREFIX + "/secret/default";
     private static final String ONE = STORE + "/{path...}";
     private static final String BYTES = "application/octet-stream";
     private static final int NAMED_USERS = 10;
-
-    /** What everybody may know of a secret who may see its name. */
-    private record Details(String path, String version, List<SecretVersion> versions, List<SecretUser> users) {}
-
-    private record Value(String value) {}
-
-    /** The value of a secret, or the names below a path. */
-    private record Content(
-            @Nullable String value,
-            @Nullable List<String> array,
-            @Nullable List<Details> secrets) {}
 
     private static final Target PATH = Target.parameter("path");
     private static final Parameter LIST =
@@ -112,12 +104,12 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
     }
 
     private static CompletionStage<HttpResponse> list(
-            Secrets secrets, SecretUser.Finder users, String folder, HttpRequest request) {
+            Secrets secrets, SecretUserFinder users, String folder, HttpRequest request) {
         List<String> names = secrets.below(folder).stream()
                 .filter(name -> Sight.of(request).sees(folder + "/" + name))
                 .toList();
         if (!flag(request, "details")) {
-            return done(content(new Content(null, names, null)));
+            return done(content(new Content(Optional.empty(), Optional.of(names), Optional.empty())));
         }
         List<String> paths = folder.isEmpty() ? secrets.below("") : secrets.within(folder);
         return details(
@@ -125,27 +117,40 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                         users,
                         paths.stream().filter(Sight.of(request)::sees).toList(),
                         request)
-                .thenApply(all -> content(new Content(null, names, all)));
+                .thenApply(all -> content(new Content(Optional.empty(), Optional.of(names), Optional.of(all))));
     }
 
-    private static CompletableFuture<List<Details>> details(
-            Secrets secrets, SecretUser.Finder users, List<String> paths, HttpRequest request) {
+    private static CompletableFuture<List<Secret>> details(
+            Secrets secrets, SecretUserFinder users, List<String> paths, HttpRequest request) {
         NavigableMap<String, Instant> changed = new TreeMap<>();
         paths.forEach(path ->
                 changed.put(path, secrets.history(path).current().created().orElse(Instant.EPOCH)));
         return users.find(changed)
                 .thenApply(found -> paths.stream()
-                        .map(path -> new Details(
+                        .map(path -> new Secret(
                                 path,
                                 secrets.tag(path).orElse(""),
                                 secrets.history(path)
                                         .with("")
                                         .map(SecretHistory.Kept::version)
+                                        .map(one -> new Secret.Version(
+                                                one.number(),
+                                                one.created()
+                                                        .map(Instant::toString)
+                                                        .orElse(""),
+                                                one.restores().orElse(0)))
                                         .toList(),
                                 found.getOrDefault(path, List.of()).stream()
-                                        .map(user -> user.seenBy(Sight.of(request)))
+                                        .map(user -> seen(user, Sight.of(request)))
                                         .toList()))
                         .toList());
+    }
+
+    /** Returns the user without its id if the caller must not see it. */
+    private static Secret.User seen(Secret.User user, Sight sight) {
+        return (user.kind().equals("job") ? sight.seesJob(user.id()) : sight.sees(user.id()))
+                ? user
+                : new Secret.User(user.kind(), "", user.required(), 0, 0);
     }
 
     private static CompletableFuture<Boolean> change(Secrets secrets, String path, HttpRequest request) {
@@ -167,14 +172,14 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
     }
 
     private static CompletableFuture<?> remove(
-            Secrets secrets, SecretUser.Finder users, String path, HttpRequest request) {
+            Secrets secrets, SecretUserFinder users, String path, HttpRequest request) {
         if (flag(request, "force") || secrets.find(path).isEmpty()) {
             return secrets.remove(path, Precondition.of(request));
         }
         return details(secrets, users, List.of(path), request).thenCompose(found -> {
-            List<String> names = found.get(0).users.stream()
-                    .filter(SecretUser::required)
-                    .map(SecretUser::inWords)
+            List<String> names = found.get(0).users().stream()
+                    .filter(Secret.User::required)
+                    .map(user -> user.id().isEmpty() ? "a hidden " + user.kind() : user.kind() + " " + user.id())
                     .toList();
             if (!names.isEmpty()) {
                 throw new AuthError(
@@ -196,7 +201,7 @@ record SecretsApi(Secrets secrets, SecretUser.Finder users) {
                 .map(number -> secrets.valueOf(path, version(number)))
                 .or(() -> secrets.find(path))
                 .orElseThrow(() -> SecretsCore.unknown(path));
-        return Precondition.tagged(content(new Content(value, null, null)), tag);
+        return Precondition.tagged(content(new Content(Optional.of(value), Optional.empty(), Optional.empty())), tag);
     }
 
     private static ChangeReview review(HttpRequest request) {

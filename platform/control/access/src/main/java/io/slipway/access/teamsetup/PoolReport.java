@@ -2,6 +2,7 @@ package io.slipway.access.teamsetup;
 
 import io.slipway.access.teams.Team;
 import io.slipway.access.teams.TeamsView;
+import io.slipway.client.Team.Pool;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import java.util.ArrayList;
@@ -12,8 +13,6 @@ import java.util.stream.Stream;
 
 /** Compares the pool of a team with where its tasks and data are. Pure. */
 record PoolReport(Team.Pool pool, List<TeamCluster.Site> sites, TeamsView teams) {
-    /** @param exclusive whether this team or another one keeps it for its teams */
-    record NodePool(String name, boolean exclusive, List<String> nodes) {}
 
     static Optional<PoolReport> of(Team team, TeamCluster.Inventory present, TeamsView teams) {
         return team.pool().map(pool -> new PoolReport(pool, present.sites().apply(team.name()), teams));
@@ -23,8 +22,8 @@ record PoolReport(Team.Pool pool, List<TeamCluster.Site> sites, TeamsView teams)
         return sites.stream().filter(site -> site.pool().equals(pool.name()) == inside);
     }
 
-    NodePool summary() {
-        return new NodePool(
+    Pool summary() {
+        return new Pool(
                 pool.name(),
                 teams.all().stream()
                         .flatMap(team -> team.pool().stream())

@@ -5,21 +5,17 @@ import io.slipway.access.teams.Team;
 import io.slipway.access.users.ApiToken;
 import io.slipway.access.users.CiAccounts;
 import io.slipway.access.users.User;
+import io.slipway.client.Team.CiAccount;
+import io.slipway.client.Team.CiToken;
 import io.slipway.http.Precondition;
 import io.slipway.marathonapi.ApiError;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** The CI accounts of one team. */
 record TeamAccounts(TeamParts parts, Team team) {
     private static final int ACCOUNTS_MAX = 50;
-
-    record CiAccount(String name, String uid, List<CiToken> tokens) {}
-
-    record CiToken(String id, String name, Instant expires, Optional<Instant> used) {}
 
     List<CiAccount> all() {
         String prefix = uid("");

@@ -1,11 +1,16 @@
 package io.slipway.access.teamsetup;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.slipway.access.disk.DiskUse;
 import io.slipway.access.names.NameConflict;
 import io.slipway.access.policy.PolicyState;
 import io.slipway.access.teams.Team;
-import io.slipway.access.teams.UnixUser;
+import io.slipway.client.RoleQuota;
+import io.slipway.client.Team.Disk;
+import io.slipway.client.Team.Group;
+import io.slipway.client.Team.Member;
+import io.slipway.client.Team.Name;
+import io.slipway.client.Team.Summary;
+import io.slipway.client.Team.UnixUser;
+import io.slipway.client.Team.Workloads;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.NameUse;
 import io.slipway.marathonapi.NetworkName;
@@ -20,53 +25,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Describes teams for the API, from what all components have at one moment. */
 record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
     private static final int CONFLICTS_MAX = 20;
-
-    record Workloads(long apps, long pods, long jobs) {}
-
-    record Summary(
-            String name,
-            String description,
-            PathId path,
-            String role,
-            Optional<UnixUser> unixUser,
-            TeamCluster.Quota quota,
-            Workloads workloads) {}
-
-    /** @param usedBy the apps and pods of this team that have it */
-    record Name(NetworkName name, Optional<String> reservedFor, List<String> sharedWith, List<PathId> usedBy) {}
-
-    /**
-     * The disk of a team that has a limit for it, in MiB.
-     *
-     * @param used what its volumes hold
-     * @param counted see {@link DiskUse#counted}
-     */
-    record MeasuredDisk(long used, long counted) {}
-
-    /**
-     * @param members and {@code groups}, {@code receiverHosts} and {@code version} are null outside the team
-     * @param accounts null for readers who do not manage it
-     */
-    record Details(
-            @JsonUnwrapped Summary summary,
-            @Nullable List<Members.Membership> members,
-            @Nullable List<Team.Member> groups,
-            List<String> secrets,
-            boolean enforced,
-            List<String> policy,
-            List<Name> names,
-            List<String> notes,
-            @Nullable List<TeamAccounts.CiAccount> accounts,
-            @Nullable List<String> receiverHosts,
-            Optional<PoolReport.NodePool> pool,
-            boolean countsDisk,
-            Optional<MeasuredDisk> disk,
-            @Nullable String version) {}
 
     Summary summary(Team team) {
         List<RunSpec> specs = present.specs(team);
@@ -74,26 +36,24 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
         return new Summary(
                 team.name(),
                 team.description(),
-                team.path(),
+                team.path().toString(),
                 team.name(),
-                parts.teams().view().unixUser(team.path()),
+                parts.teams().view().unixUser(team.path()).map(user -> new UnixUser(user.name(), user.uid())),
                 quota(team),
                 new Workloads(apps, specs.size() - apps, present.jobs(team).size()));
     }
 
-    private Optional<MeasuredDisk> disk(Team team) {
-        return parts.cluster()
-                .disk(team.name())
-                .map(use -> new MeasuredDisk(use.used(), use.counted(present.specs(team))));
+    private Optional<Disk> disk(Team team) {
+        return parts.cluster().disk(team.name()).map(use -> new Disk(use.used(), use.counted(present.specs(team))));
     }
 
-    private TeamCluster.Quota quota(Team team) {
+    private RoleQuota.Amounts quota(Team team) {
         TeamCluster.Quota booked = present.quotas().apply(team.name());
         Map<String, Double> consumed = new TreeMap<>(booked.consumed());
         disk(team)
                 .filter(any -> team.countsDisk())
                 .ifPresent(disk -> consumed.merge("disk", (double) disk.counted(), Math::max));
-        return new TeamCluster.Quota(booked.limit(), booked.guarantee(), consumed);
+        return new RoleQuota.Amounts(booked.limit(), booked.guarantee(), consumed);
     }
 
     private Optional<String> diskNote(Team team) {
@@ -107,7 +67,7 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
     }
 
     /** @param visible whether the reader may know of another team's app */
-    Details details(Team team, boolean member, boolean manager, Predicate<PathId> visible) {
+    io.slipway.client.Team details(Team team, boolean member, boolean manager, Predicate<PathId> visible) {
         Optional<PoolReport> pool = PoolReport.of(team, present, parts.teams().view());
         PolicyState policies = parts.policies().state();
         List<RunSpec> specs = present.specs(team);
@@ -120,21 +80,27 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
         List<String> notes = notes(team, specs, visible);
         pool.map(PoolReport::notes).ifPresent(notes::addAll);
         diskNote(team).ifPresent(notes::add);
-        return new Details(
+        Optional<Team> shown = member ? Optional.of(team) : Optional.empty();
+        return new io.slipway.client.Team(
                 summary(team),
-                member ? parts.members().of(team) : null,
-                member ? team.groups() : null,
+                shown.map(own -> parts.members().of(own).stream()
+                        .map(one -> new Member(
+                                one.name(), one.role().word(), one.path().toString()))
+                        .toList()),
+                shown.map(own -> own.groups().stream()
+                        .map(group -> new Group(group.name(), group.role().word()))
+                        .toList()),
                 parts.secrets().within(team.name()),
                 policies.enforces(),
                 policy,
                 names(team, specs),
                 notes,
-                manager ? new TeamAccounts(parts, team).all() : null,
-                member ? team.receiverHosts() : null,
+                manager ? Optional.of(new TeamAccounts(parts, team).all()) : Optional.empty(),
+                shown.map(Team::receiverHosts),
                 pool.map(PoolReport::summary),
                 team.countsDisk(),
                 disk(team),
-                member ? parts.version(team, present) : null);
+                shown.map(own -> parts.version(own, present)));
     }
 
     /** Without the DNS names that every app has. */
@@ -146,7 +112,13 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
         Map<NetworkName, Name> names = new TreeMap<>();
         users.forEach((name, ids) -> {
             if (name.kind() != Kind.DNS) {
-                names.put(name, new Name(name, Optional.empty(), List.of(), List.copyOf(ids)));
+                names.put(
+                        name,
+                        new Name(
+                                name.toString(),
+                                Optional.empty(),
+                                List.of(),
+                                ids.stream().map(PathId::toString).toList()));
             }
         });
         for (Team owner : parts.teams().view().all()) {
@@ -156,10 +128,12 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
                     .forEach(one -> names.put(
                             one.name(),
                             new Name(
-                                    one.name(),
+                                    one.name().toString(),
                                     Optional.of(owner.name()),
                                     one.sharedWith(),
-                                    List.copyOf(users.getOrDefault(one.name(), Set.of())))));
+                                    users.getOrDefault(one.name(), Set.of()).stream()
+                                            .map(PathId::toString)
+                                            .toList())));
         }
         return List.copyOf(names.values());
     }

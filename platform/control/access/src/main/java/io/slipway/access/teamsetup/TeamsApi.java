@@ -6,6 +6,8 @@ import io.slipway.access.permissions.Identity;
 import io.slipway.access.permissions.Requester;
 import io.slipway.access.teams.Team;
 import io.slipway.access.teams.Teams;
+import io.slipway.client.Team.Listing;
+import io.slipway.client.Team.Removed;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.ParsedBody;
@@ -34,6 +36,7 @@ public final class TeamsApi {
     private static final String PREFIX = "/slipway/v1/teams";
 
     private static final String ONE = PREFIX + "/{name...}";
+    private static final Class<?> TEAM = io.slipway.client.Team.class;
     private static final Parameter FORCE = Parameter.flag("force", "Create the team although that affects workloads.");
 
     private static final Routes<TeamsApi> ROUTES = Routes.of(
@@ -43,29 +46,29 @@ public final class TeamsApi {
                     .by((api, request, path) -> api.list(request)),
             Route.of("getTeam", "GET", ONE, Need.VIEW, "Returns a team; its members only to members and operators.")
                     .shows(Shows.OWN)
-                    .returns(200, TeamReport.Details.class)
+                    .returns(200, TEAM)
                     .by((api, request, path) ->
                             api.show(request, path.get("name"), new TeamSetup.Result(false, List.of()))),
             Route.of("putTeam", "PUT", ONE, Need.ADMINISTER, "Sets up a team, or changes it.")
                     .query(FORCE)
                     .reads(TeamChange.class)
-                    .returns(200, TeamReport.Details.class)
-                    .returns(201, TeamReport.Details.class)
+                    .returns(200, TEAM)
+                    .returns(201, TEAM)
                     .by((api, request, path) -> api.apply(request, path.get("name"), true)),
             Route.of("patchTeam", "PATCH", ONE, Need.OWN, "Changes a team; owners only its members and CI accounts.")
                     .reads(TeamChange.class)
-                    .returns(200, TeamReport.Details.class)
+                    .returns(200, TEAM)
                     .by((api, request, path) -> api.apply(request, path.get("name"), false)),
             Route.of("deleteTeam", "DELETE", ONE, Need.ADMINISTER, "Removes a team.")
                     .query(
                             Parameter.flag("wipe", "Remove what it still has, too."),
                             Parameter.flag("report", "Answer with what stays."))
                     .returns(204)
-                    .returns(200, RemovedTeam.class)
+                    .returns(200, Removed.class)
                     .by((api, request, path) -> api.setup
                             .remove(path.get("name"), request.query().flag("wipe", false), Precondition.of(request))
                             .thenApply(stays -> request.query().flag("report", false)
-                                    ? HttpResponse.json(200, Teams.JSON.bytes(new RemovedTeam(stays)))
+                                    ? HttpResponse.json(200, Teams.JSON.bytes(new Removed(stays)))
                                     : HttpResponse.empty(204))));
 
     /** What it serves. */
@@ -77,10 +80,6 @@ public final class TeamsApi {
 
     private final TeamParts parts;
     private final TeamSetup setup;
-
-    private record Listing(List<TeamReport.Summary> teams) {}
-
-    private record RemovedTeam(List<String> stays) {}
 
     private TeamsApi(TeamParts parts, ComponentContext context) {
         this.parts = parts;
@@ -126,7 +125,7 @@ public final class TeamsApi {
                 throw TeamParts.unknown(name);
             }
             TeamReport report = new TeamReport(parts, present);
-            TeamReport.Details details = report.details(
+            var details = report.details(
                     team,
                     isMember(request, team),
                     request.attached(Requester.class)
@@ -135,8 +134,9 @@ public final class TeamsApi {
                     path -> Sight.of(request).sees(path.toString()));
             HttpResponse.Full answer = HttpResponse.json(result.created() ? 201 : 200, Teams.JSON.bytes(details))
                     .withWarnings(result.created() ? report.takenOver(team) : result.warnings());
-            String version = details.version();
-            return version == null ? answer : Precondition.tagged(answer, version);
+            return details.version()
+                    .<HttpResponse>map(version -> Precondition.tagged(answer, version))
+                    .orElse(answer);
         });
     }
 

@@ -3,6 +3,7 @@ package io.slipway.access.secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.client.Secret;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -30,7 +31,7 @@ class SecretsTest {
     private final MemoryDisk disk = new MemoryDisk();
     private MemoryLog log = MemoryLog.single(disk);
     private Secrets secrets = start();
-    private Map<String, List<SecretUser>> users = Map.of();
+    private Map<String, List<Secret.User>> users = Map.of();
 
     private Secrets start() {
         Secrets started =
@@ -173,9 +174,9 @@ class SecretsTest {
         ask("PUT", "edge/certificate", "two");
         users = Map.of(
                 "db",
-                List.of(new SecretUser("app", "/db", true, 1, 0), new SecretUser("job", "bank.sum", true, 0, 0)),
+                List.of(new Secret.User("app", "/db", true, 1, 0), new Secret.User("job", "bank.sum", true, 0, 0)),
                 "edge/certificate",
-                List.of(new SecretUser("app", "/edge", false, 1, 0)));
+                List.of(new Secret.User("app", "/edge", false, 1, 0)));
         Sight withoutBank = new Sight() {
             @Override
             public boolean sees(String path) {
@@ -198,7 +199,7 @@ class SecretsTest {
     @Test
     void everyClientIsRefusedWithoutForce() {
         ask("PUT", "db", "one");
-        users = Map.of("db", List.of(new SecretUser("app", "/db", true, 1, 0)));
+        users = Map.of("db", List.of(new Secret.User("app", "/db", true, 1, 0)));
         HttpRequest delete = HttpRequest.json("DELETE", STORE + "/db", "");
         assertThat(ask(delete).status()).isEqualTo(409);
         assertThat(ask(delete.withHeaders(Headers.of("X-Slipway-Fields", "all")))

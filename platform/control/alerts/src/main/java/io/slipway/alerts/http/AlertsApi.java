@@ -1,12 +1,15 @@
 package io.slipway.alerts.http;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.alerts.Alerts;
 import io.slipway.alerts.state.AlertRecord;
 import io.slipway.alerts.state.AlertsCore;
 import io.slipway.alerts.state.Outbox;
 import io.slipway.alerts.state.Receiver;
 import io.slipway.alerts.state.Silence;
+import io.slipway.client.Alerts.Failure;
+import io.slipway.client.Alerts.Listing;
+import io.slipway.client.Alerts.ReceiverChange;
+import io.slipway.client.Alerts.SilenceRequest;
 import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -49,11 +52,11 @@ public final class AlertsApi implements HttpHandler {
                             api.alerts.state().thenApply(state -> json(api.listing(request, state)))),
             Route.of("addReceiver", "PUT", RECEIVER, Need.OWN_OR_OPERATE, "Adds a receiver of alerts.")
                     .reads(ReceiverChange.class)
-                    .returns(200, ReceiverRow.class)
+                    .returns(200, io.slipway.client.Alerts.Receiver.class)
                     .by((api, request, path) -> api.add(request, path.get("name"))),
             Route.of("changeReceiver", "PATCH", RECEIVER, Need.OWN_OR_OPERATE, "Changes a receiver.")
                     .reads(ReceiverChange.class)
-                    .returns(200, ReceiverRow.class)
+                    .returns(200, io.slipway.client.Alerts.Receiver.class)
                     .by((api, request, path) -> api.update(request, path.get("name"))),
             Route.of("deleteReceiver", "DELETE", RECEIVER, Need.OWN_OR_OPERATE, "Removes a receiver.")
                     .returns(204)
@@ -63,7 +66,7 @@ public final class AlertsApi implements HttpHandler {
                     .by((api, request, path) -> api.test(request, path.get("name"))),
             Route.of("putSilence", "PUT", SILENCE, Need.DEVELOP, "Silences the problems of a path.")
                     .reads(SilenceRequest.class)
-                    .returns(200, SilenceRow.class)
+                    .returns(200, io.slipway.client.Alerts.Silence.class)
                     .by((api, request, path) -> api.silence(request, path.get("id"))),
             Route.of("deleteSilence", "DELETE", SILENCE, Need.DEVELOP, "Ends a silence.")
                     .returns(204)
@@ -91,24 +94,6 @@ public final class AlertsApi implements HttpHandler {
         public static final User ANYBODY = new User("", true, path -> true, Map.of());
     }
 
-    private record Listing(List<ReceiverRow> receivers, List<SilenceRow> silences) {}
-
-    private record ReceiverRow(
-            String name,
-            String type,
-            Optional<String> server,
-            List<String> teams,
-            boolean fallback,
-            String severity,
-            long everySeconds,
-            String gets,
-            String state,
-            int waiting,
-            Optional<Outbox.Failure> failure,
-            Optional<String> version) {}
-
-    private record SilenceRow(@JsonUnwrapped Silence silence, String covers, List<String> problems) {}
-
     /**
      * @param teams whether a top-level name has a team
      * @param used whether it has a group or a workload
@@ -127,7 +112,7 @@ public final class AlertsApi implements HttpHandler {
     }
 
     private CompletableFuture<HttpResponse> add(HttpRequest request, String name) {
-        Receiver receiver = Fields.read(request, ReceiverChange.class).created(name);
+        Receiver receiver = new ReceiverUpdate(Fields.read(request, ReceiverChange.class)).created(name);
         return alerts.change((state, now) -> state.add(checked(request, receiver, true, state)))
                 .thenCompose(done -> show(name));
     }
@@ -136,7 +121,7 @@ public final class AlertsApi implements HttpHandler {
         ReceiverChange change = Fields.read(request, ReceiverChange.class);
         return alerts.change((state, now) -> new AlertRecord.ReceiverSet(checked(
                         request,
-                        change.appliedTo(rights(request).own(state.receiver(name))),
+                        new ReceiverUpdate(change).appliedTo(rights(request).own(state.receiver(name))),
                         change.token().isPresent(),
                         state)))
                 .thenCompose(done -> show(name));
@@ -162,7 +147,7 @@ public final class AlertsApi implements HttpHandler {
 
     private CompletableFuture<HttpResponse> show(String name) {
         return alerts.state().thenApply(state -> {
-            ReceiverRow row = state.outboxes().stream()
+            var row = state.outboxes().stream()
                     .filter(outbox -> outbox.receiver().name().equals(name))
                     .map(outbox -> row(outbox, true))
                     .findAny()
@@ -199,7 +184,7 @@ public final class AlertsApi implements HttpHandler {
     }
 
     private CompletableFuture<HttpResponse> silence(HttpRequest request, String id) {
-        SilenceRequest wanted = Fields.read(request, SilenceRequest.class);
+        NewSilence wanted = new NewSilence(Fields.read(request, SilenceRequest.class));
         User user = users.apply(request);
         return alerts.change((state, now) -> {
                     state.silence(id).ifPresent(replaced -> authorize(user, replaced));
@@ -275,9 +260,9 @@ public final class AlertsApi implements HttpHandler {
     }
 
     /** Some services have the secret in the host name, so only those who manage the receiver see that. */
-    private static ReceiverRow row(Outbox outbox, boolean withServer) {
+    private static io.slipway.client.Alerts.Receiver row(Outbox outbox, boolean withServer) {
         Receiver receiver = outbox.receiver();
-        return new ReceiverRow(
+        return new io.slipway.client.Alerts.Receiver(
                 receiver.name(),
                 receiver.type().text(),
                 withServer ? Optional.of(receiver.address().toString()) : Optional.empty(),
@@ -288,13 +273,20 @@ public final class AlertsApi implements HttpHandler {
                 receiver.gets(),
                 outbox.failure().isPresent() ? "failing" : "active",
                 outbox.waiting().size(),
-                outbox.failure(),
+                outbox.failure().map(failure -> new Failure(failure.since(), failure.reason())),
                 withServer ? Optional.of(receiver.version()) : Optional.empty());
     }
 
-    private static SilenceRow row(Silence silence, List<Problem> problems) {
-        return new SilenceRow(
-                silence,
+    private static io.slipway.client.Alerts.Silence row(Silence silence, List<Problem> problems) {
+        return new io.slipway.client.Alerts.Silence(
+                silence.id(),
+                silence.problem(),
+                silence.kind(),
+                silence.subject(),
+                silence.path(),
+                silence.until(),
+                silence.by(),
+                silence.reason(),
                 silence.inWords(),
                 problems.stream().filter(silence::covers).map(Problem::id).toList());
     }

@@ -1,5 +1,6 @@
 package io.slipway.backups.store;
 
+import io.slipway.client.Backups;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -37,5 +38,10 @@ public record StoredBackup(String name, Instant time, String series, String key,
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns it as the API shows it. */
+    public Backups.File file() {
+        return new Backups.File(name, time, series, key, bytes);
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.folders.ledger;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.slipway.client.Folders;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.Autoscale;
 import io.slipway.marathonapi.Group;
@@ -37,6 +38,11 @@ public record Preview(
                 booked(before, path, RunSpec::cpus),
                 booked(after, path, RunSpec::cpus));
         check(path, "MiB", removing ? 0 : mem, booked(before, path, RunSpec::mem), booked(after, path, RunSpec::mem));
+    }
+
+    /** Returns it as the API shows it. */
+    public Folders.Preview response() {
+        return new Folders.Preview(expires, cpus, mem, removing, apart);
     }
 
     private void check(PathId path, String unit, double limit, double before, double after) {

@@ -1,5 +1,8 @@
 package io.slipway.folders.ledger;
 
+import io.slipway.client.Folders.Claim;
+import io.slipway.client.Folders.FolderChange;
+import io.slipway.client.Folders.Terms;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import java.time.Duration;
@@ -34,7 +37,9 @@ public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp s
                 change.unfinished(),
                 preview(old),
                 change.objects().stream().map(this::entry).toList(),
-                change.drop());
+                change.drop().stream()
+                        .map(key -> new ObjectKey(key.kind(), key.id()))
+                        .toList());
         List<Folder> team = ledger.apply(record).folders().values().stream()
                 .filter(this::isOfSameTeam)
                 .toList();
@@ -93,7 +98,7 @@ public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp s
     }
 
     /** Its end deletes all at its path, so nothing may be there that it has not brought. */
-    private void checkNew(FolderChange.Terms terms) {
+    private void checkNew(Terms terms) {
         PathId path = id.group();
         require(400, path.segments().size() > 1, "a preview at " + path + ": expected a path such as /shop/pr-7");
         List<String> there = new ArrayList<>(contents.within(path));
@@ -118,8 +123,8 @@ public record Recording(Ledger ledger, FolderId id, FolderChange change, Stamp s
                         + " 'slipway preview remove', or wait until one ends");
     }
 
-    private Entry entry(FolderChange.Item item) {
-        ObjectKey key = item.key();
+    private Entry entry(Claim item) {
+        ObjectKey key = new ObjectKey(item.kind(), item.id());
         require(
                 400,
                 key.kind().matches("[a-z]{1,20}") && (key.id() + item.file() + item.digest()).length() <= TEXT_MAX,

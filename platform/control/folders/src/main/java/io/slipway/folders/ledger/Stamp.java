@@ -1,5 +1,6 @@
 package io.slipway.folders.ledger;
 
+import io.slipway.client.Folders;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -10,4 +11,9 @@ import java.util.Optional;
  * @param repository whose builds apply the folder
  */
 public record Stamp(
-        Instant time, String user, Optional<String> commit, Optional<String> buildUrl, Optional<String> repository) {}
+        Instant time, String user, Optional<String> commit, Optional<String> buildUrl, Optional<String> repository) {
+    /** Returns it as the API shows it. */
+    public Folders.Stamp response() {
+        return new Folders.Stamp(time, user, commit, buildUrl, repository);
+    }
+}

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.agent.logs.search.LogQuery;
 import io.slipway.agent.logs.search.LogResult;
 import io.slipway.agent.logs.search.SearchApi;
+import io.slipway.client.Logs;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -60,7 +61,7 @@ public record LogSearchApi(
     private static final Routes<LogSearchApi> ROUTES = Routes.of(
             route("searchLogs", "GET", "Searches the output of tasks.").by((api, request, path) -> api.search(request)),
             route("followLogs", "POST", "Returns the lines after the cursor of the last answer.")
-                    .reads(LogPage.Cursor.class)
+                    .reads(Logs.Cursor.class)
                     .by((api, request, path) -> api.search(request)));
 
     /** What it serves. */
@@ -81,7 +82,7 @@ public record LogSearchApi(
         return Route.of(name, method, PATH, Need.FILES, what)
                 .about((request, path) -> List.of(LogParameters.owner(request.query())))
                 .query(LogParameters.all())
-                .returns(200, LogPage.class);
+                .returns(200, Logs.Page.class);
     }
 
     private CompletionStage<HttpResponse> search(HttpRequest request) {
@@ -96,7 +97,7 @@ public record LogSearchApi(
         return search.run(only).thenApply(page -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(page)));
     }
 
-    private static Optional<LogPage.Cursor> cursor(HttpRequest request) {
+    private static Optional<Logs.Cursor> cursor(HttpRequest request) {
         if (request.method().equals("GET")) {
             return Optional.empty();
         }
@@ -105,7 +106,7 @@ public record LogSearchApi(
         }
         try {
             return Optional.of(
-                    JsonCodec.PLAIN.read(ParsedBody.take(request, JsonNode.class, Json::parse), LogPage.Cursor.class));
+                    JsonCodec.PLAIN.read(ParsedBody.take(request, JsonNode.class, Json::parse), Logs.Cursor.class));
         } catch (JsonException e) {
             throw new IllegalArgumentException(
                     "expected the cursor of the last answer as the body: " + e.getMessage(), e);
@@ -114,19 +115,19 @@ public record LogSearchApi(
 
     private final class Search {
         private final LogQuery query;
-        private final Optional<LogPage.Cursor> cursor;
+        private final Optional<Logs.Cursor> cursor;
         private final MergedAnswers answers;
         private final Queue<AgentInfo> waiting = new ConcurrentLinkedQueue<>();
         private final long endNanos = clock.nanoTime() + ASKING_LIMIT.toNanos();
 
-        Search(LogQuery query, Optional<LogPage.Cursor> cursor) {
+        Search(LogQuery query, Optional<Logs.Cursor> cursor) {
             this.query = query;
             this.cursor = cursor;
             this.answers = new MergedAnswers(query.limit(), cursor, clock.now());
         }
 
         /** Commands poll each stream of each task at its agent, and a snapshot copies all tasks of the cluster. */
-        CompletableFuture<LogPage> run(Optional<AgentId> only) {
+        CompletableFuture<Logs.Page> run(Optional<AgentId> only) {
             return only.map(registered)
                     .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
                     .thenComposeAsync(
@@ -140,7 +141,7 @@ public record LogSearchApi(
         }
 
         /** Masters forget ended tasks, so a search asks all agents. New lines only come from tasks that they know. */
-        private CompletableFuture<LogPage> run(MasterView view, Optional<String> only) {
+        private CompletableFuture<Logs.Page> run(MasterView view, Optional<String> only) {
             Set<String> likely = only.map(Set::of).orElseGet(() -> agentsWithTasks(view));
             Map<String, AgentInfo> present = new HashMap<>();
             Map<String, String> absent = new HashMap<>();

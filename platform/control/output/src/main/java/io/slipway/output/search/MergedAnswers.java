@@ -3,6 +3,7 @@ package io.slipway.output.search;
 import io.slipway.agent.logs.search.LogLine;
 import io.slipway.agent.logs.search.LogResult;
 import io.slipway.agent.logs.search.NewestLines;
+import io.slipway.client.Logs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,12 +22,12 @@ final class MergedAnswers {
     private final Instant asked;
     private final NewestLines newest;
     private final List<LogLine> following = new ArrayList<>();
-    private final List<LogResult.Gap> gaps = new ArrayList<>();
-    private final Map<String, LogResult.Cursor> cursors = new HashMap<>();
+    private final List<Logs.Gap> gaps = new ArrayList<>();
+    private final Map<String, Logs.AgentCursor> cursors = new HashMap<>();
     private boolean more;
     private int tasks;
 
-    MergedAnswers(int limit, Optional<LogPage.Cursor> cursor, Instant asked) {
+    MergedAnswers(int limit, Optional<Logs.Cursor> cursor, Instant asked) {
         this.follows = cursor.isPresent();
         this.asked = asked;
         this.newest = new NewestLines(limit);
@@ -49,28 +50,30 @@ final class MergedAnswers {
     }
 
     synchronized void missing(String node, String cause, String message) {
-        gaps.add(new LogResult.Gap(node, cause, message, Optional.empty()));
+        gaps.add(new Logs.Gap(node, cause, message, Optional.empty()));
     }
 
     /** Gaps before the first line of a full page do not matter. Whole agents come first. */
-    synchronized LogPage page() {
-        List<LogResult.Gap> all = gaps.stream()
+    synchronized Logs.Page page() {
+        List<Logs.Gap> all = gaps.stream()
                 .filter(gap -> gap.until().map(newest::wants).orElse(true))
-                .sorted(Comparator.comparing((LogResult.Gap gap) -> gap.cause().equals("deleted"))
+                .sorted(Comparator.comparing((Logs.Gap gap) -> gap.cause().equals("deleted"))
                         .thenComparing(gap -> gap.until().isPresent())
-                        .thenComparing(LogResult.Gap::node))
+                        .thenComparing(Logs.Gap::node))
                 .toList();
-        List<LogResult.Gap> named = new ArrayList<>(all.subList(0, Math.min(GAPS_MAX, all.size())));
+        List<Logs.Gap> named = new ArrayList<>(all.subList(0, Math.min(GAPS_MAX, all.size())));
         all.stream()
                 .skip(GAPS_MAX)
-                .collect(Collectors.groupingBy(LogResult.Gap::cause, TreeMap::new, Collectors.counting()))
+                .collect(Collectors.groupingBy(Logs.Gap::cause, TreeMap::new, Collectors.counting()))
                 .forEach((cause, count) ->
-                        named.add(new LogResult.Gap("", cause, count + " more: " + cause, Optional.empty())));
-        return new LogPage(
-                follows ? following.stream().sorted(LogLine.ORDER).toList() : newest.lines(),
+                        named.add(new Logs.Gap("", cause, count + " more: " + cause, Optional.empty())));
+        return new Logs.Page(
+                (follows ? following.stream().sorted(LogLine.ORDER) : newest.lines().stream())
+                        .map(LogLine::response)
+                        .toList(),
                 more || newest.hasMore(),
                 tasks,
                 named,
-                new LogPage.Cursor(asked, Map.copyOf(cursors)));
+                new Logs.Cursor(asked, Map.copyOf(cursors)));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.agent.logs.search.LogLine;
 import io.slipway.agent.logs.search.LogQuery;
 import io.slipway.agent.logs.search.LogResult;
+import io.slipway.client.Logs;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -52,7 +53,7 @@ class LogSearchApiTest {
                         false,
                         false))
                 .toList();
-        LogResult.Cursor cursor = new LogResult.Cursor(time.now(), lines.isEmpty() ? Map.of() : Map.of("c/stdout", 7L));
+        Logs.AgentCursor cursor = new Logs.AgentCursor(time.now(), lines.isEmpty() ? Map.of() : Map.of("c/stdout", 7L));
         answers.put(
                 agent,
                 HttpResponse.json(
@@ -94,13 +95,13 @@ class LogSearchApiTest {
                 .join();
     }
 
-    private LogPage search(String query) {
-        return JsonCodec.PLAIN.read(ask("GET", query, new byte[0]).body(), LogPage.class);
+    private Logs.Page search(String query) {
+        return JsonCodec.PLAIN.read(ask("GET", query, new byte[0]).body(), Logs.Page.class);
     }
 
-    private LogPage follow(LogPage before) {
+    private Logs.Page follow(Logs.Page before) {
         return JsonCodec.PLAIN.read(
-                ask("POST", "app=web", JsonCodec.PLAIN.bytes(before.cursor())).body(), LogPage.class);
+                ask("POST", "app=web", JsonCodec.PLAIN.bytes(before.cursor())).body(), Logs.Page.class);
     }
 
     @Test
@@ -110,27 +111,29 @@ class LogSearchApiTest {
         answers.put("c", HttpResponse.message(502, "connection refused"));
         answers.put("d", HttpResponse.message(500, "failed"));
         unreachable.add(new Registry.Unreachable(info("e"), time.now()));
-        LogPage page = search("app=web&since=2h");
-        assertThat(page.lines()).extracting(LogLine::text).containsExactly("b3", "a4", "b5", "a6");
+        Logs.Page page = search("app=web&since=2h");
+        assertThat(page.lines()).extracting(Logs.Line::text).containsExactly("b3", "a4", "b5", "a6");
         assertThat(page.more()).isTrue();
         assertThat(page.unsearched())
                 .extracting(gap -> gap.node() + " " + gap.cause())
                 .containsExactly("c unreachable", "d unreachable", "e unreachable");
         assertThat(asked.get("a").since()).contains(time.now().minusSeconds(7200));
-        assertThat(search("app=web&limit=2").lines()).extracting(LogLine::text).containsExactly("b5", "a6");
+        assertThat(search("app=web&limit=2").lines())
+                .extracting(Logs.Line::text)
+                .containsExactly("b5", "a6");
     }
 
     @Test
     void searchesAllAgentsAndFollowsOnlyThoseWithTasksThroughTheirOutage() {
         IntStream.range(0, 500).forEach(i -> has("idle" + i, false));
         has("a", false, 1);
-        LogPage first = search("app=web");
+        Logs.Page first = search("app=web");
         assertThat(asked).hasSize(501);
         asked.clear();
         answers.put("a", HttpResponse.message(502, "connection refused"));
-        LogPage failed = follow(first);
+        Logs.Page failed = follow(first);
         has("a", false, 2);
-        assertThat(follow(failed).lines()).extracting(LogLine::text).containsExactly("a2");
+        assertThat(follow(failed).lines()).extracting(Logs.Line::text).containsExactly("a2");
         assertThat(asked).containsOnlyKeys("a");
         assertThat(asked.get("a").cursor()).contains(first.cursor().of("a"));
     }
@@ -140,13 +143,13 @@ class LogSearchApiTest {
         has("a", false, 1);
         has("b", false, 2);
         assertThat(search("agent=a&task=task").lines())
-                .extracting(LogLine::text)
+                .extracting(Logs.Line::text)
                 .containsExactly("a1");
         assertThat(snapshots).isZero();
 
         unreachable.add(new Registry.Unreachable(info("e"), time.now()));
         assertThat(search("agent=e&task=task").unsearched())
-                .extracting(LogResult.Gap::cause)
+                .extracting(Logs.Gap::cause)
                 .containsExactly("unreachable");
     }
 

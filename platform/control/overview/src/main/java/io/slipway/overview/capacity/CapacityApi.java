@@ -1,5 +1,7 @@
 package io.slipway.overview.capacity;
 
+import io.slipway.client.Capacity;
+import io.slipway.client.Capacity.Fit;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -24,7 +26,6 @@ import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.scheduler.Scheduler;
-import io.slipway.scheduler.moves.Moves;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** {@code /slipway/v1/capacity}; see {@code docs/cluster/quota.md}. Thread-safe; nothing is worked out on a loop. */
+/**
+ * {@code /slipway/v1/capacity}; see {@code docs/cluster/quota.md}. Thread-safe; nothing is worked out on a loop.
+ */
 public final class CapacityApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/capacity";
 
@@ -46,27 +49,27 @@ public final class CapacityApi implements HttpHandler {
                     .query(
                             Parameter.whole("observed", "For how many seconds a task must have been measured."),
                             Parameter.text("without", "The node whose loss is worked out."))
-                    .returns(200, CapacityReport.class)
+                    .returns(200, Capacity.Report.class)
                     .by((api, request, path) -> api.report(request).thenApply(CapacityApi::json)),
             Route.of("checkFit", "POST", PATH + "/fit", Need.VIEW, "Says whether a definition fits; changes nothing.")
                     .shows(Shows.OWN)
                     .query(Parameter.flag("staged", "Count old and new instances, as in a blue-green release."))
                     .reads("App|Pod|Group|Job")
-                    .returns(200, Verdict.class)
+                    .returns(200, Capacity.Forecast.class)
                     .by((api, request, path) -> api.fit(request)),
             Route.of("getSpread", "GET", PATH + "/spread", Need.VIEW, "Lists the apps that are not spread evenly.")
                     .shows(Shows.OWN)
                     .query(WITHIN)
-                    .returns(200, Moves.SpreadReport.class)
+                    .returns(200, Capacity.Spread.class)
                     .by((api, request, path) -> api.spread(request, false)),
             Route.of("rebalance", "POST", PATH + "/spread", Need.CHANGE, "Begins to spread apps evenly.")
                     .about((request, path) -> List.of(within(request).toString()))
                     .query(WITHIN)
-                    .returns(200, Moves.SpreadReport.class)
+                    .returns(200, Capacity.Spread.class)
                     .by((api, request, path) -> api.spread(request, true)),
             Route.of("setRebalancing", "PUT", PATH + "/spread", Need.OPERATE, "Switches automatic rebalancing.")
                     .query(Parameter.flag("automatic", "Whether a lost spread is repaired without a request."))
-                    .returns(200, Moves.SpreadReport.class)
+                    .returns(200, Capacity.Spread.class)
                     .by((api, request, path) -> api.setRebalancing(request)));
 
     /** What it serves. */
@@ -81,8 +84,6 @@ public final class CapacityApi implements HttpHandler {
     private final Router router = ROUTES.router(this)
             .onFailure(NotLeadingException.class, RetryResponses::unavailable)
             .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
-
-    private record Verdict(boolean fits, List<Fit> workloads) {}
 
     public CapacityApi(Scheduler scheduler, Master master, Supplier<CompletableFuture<JobsState>> jobs) {
         this.scheduler = scheduler;
@@ -124,7 +125,7 @@ public final class CapacityApi implements HttpHandler {
             Forecast forecast = new Forecast(state, request.query().flag("staged", false));
             List<Fit> all =
                     draft.job().map(job -> List.of(forecast.run(job))).orElseGet(() -> forecast.deploy(draft.ids()));
-            return json(new Verdict(all.stream().allMatch(Fit::fits), all))
+            return json(new Capacity.Forecast(all.stream().allMatch(Fit::fits), all))
                     .withWarnings(warnings.stream().limit(WARNINGS_MAX).toList());
         });
     }
@@ -136,7 +137,7 @@ public final class CapacityApi implements HttpHandler {
     private CompletionStage<HttpResponse> spread(HttpRequest request, boolean rebalance) {
         return master.fleet()
                 .thenCompose(fleet -> scheduler.spread(fleet, within(request), rebalance))
-                .thenApply(all -> json(new Moves.SpreadReport(
+                .thenApply(all -> json(new Capacity.Spread(
                         all.automatic(),
                         all.apps().stream()
                                 .filter(app -> Sight.of(request).sees(app.id()))

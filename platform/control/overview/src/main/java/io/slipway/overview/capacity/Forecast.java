@@ -1,5 +1,6 @@
 package io.slipway.overview.capacity;
 
+import io.slipway.client.Capacity.Fit;
 import io.slipway.jobs.definition.Job;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;

@@ -1,5 +1,7 @@
 package io.slipway.overview.capacity;
 
+import io.slipway.client.Capacity.Fit;
+import io.slipway.client.Capacity.Loss;
 import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
@@ -23,24 +25,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 
-/**
- * What would happen to the tasks of a node if it were lost. Apps on every node just have one instance less.
- *
- * @param fits whether all that can move finds room without preempting
- * @param moves the workloads that have to move
- * @param tied the workloads that would wait for the node, because it has their volumes
- */
-record NodeLoss(String id, String host, boolean fits, List<Fit> moves, List<String> tied) {
+/** Works out what would happen to the tasks of a node if it were lost. */
+final class NodeLoss {
+    private NodeLoss() {}
+
     /**
      * @param name the node's host name, its id or the last part of that; empty for the largest that takes tasks
      * @throws ApiError 404 if no connected node has the name, 400 if several have
      */
-    static Optional<NodeLoss> of(ClusterState state, List<Workload> workloads, String name, Sight sight) {
+    static Optional<Loss> of(ClusterState state, List<Workload> workloads, String name, Sight sight) {
         return (name.isEmpty() ? largest(state.fleet()) : Optional.of(named(state.fleet(), name)))
                 .map(agent -> of(state, workloads, Node.of(agent), sight));
     }
 
-    private static NodeLoss of(ClusterState state, List<Workload> workloads, Node lost, Sight sight) {
+    private static Loss of(ClusterState state, List<Workload> workloads, Node lost, Sight sight) {
         List<Workload> affected = workloads.stream()
                 .map(workload -> workload.on(lost.agentId()))
                 .filter(workload -> !workload.tasks().isEmpty())
@@ -79,7 +77,7 @@ record NodeLoss(String id, String host, boolean fits, List<Fit> moves, List<Stri
         }
         boolean fits =
                 moves.stream().allMatch(fit -> fit.fits() && fit.preempts().isEmpty());
-        return new NodeLoss(lost.agentId().value(), lost.hostname(), fits, moves, List.copyOf(tied));
+        return new Loss(lost.agentId().value(), lost.hostname(), fits, moves, List.copyOf(tied));
     }
 
     private static Fit move(ClusterState state, Room room, Workload workload, Node lost) {

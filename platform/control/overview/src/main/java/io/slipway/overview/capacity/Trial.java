@@ -1,5 +1,6 @@
 package io.slipway.overview.capacity;
 
+import io.slipway.client.Capacity.Fit;
 import io.slipway.master.Prospect;
 import io.slipway.master.preemption.Cost;
 import io.slipway.master.preemption.Victim;
@@ -23,7 +24,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Starts and stops the instances of one workload in a model of the cluster, and preempts for them. Not thread-safe. */
+/**
+ * Starts and stops the instances of one workload in a model of the cluster, and preempts for them. Not thread-safe.
+ */
 final class Trial {
     private final Room room;
     private final Fleet fleet;
@@ -98,7 +101,9 @@ final class Trial {
         return why;
     }
 
-    /** The cheapest victims first. Each choice uses up spare tasks, so an option is worked out again when it is due. */
+    /**
+     * The cheapest victims first. Each choice uses up spare tasks, so an option is worked out again when it is due.
+     */
     private void preempt(PendingInstance instance, Demand demand, int goal, List<Node> among) {
         PriorityQueue<Option> options = new PriorityQueue<>(Comparator.comparing(Option::cost));
         among.forEach(node -> option(demand, node).ifPresent(options::add));
@@ -142,7 +147,7 @@ final class Trial {
     Fit result(String id, int instances, List<String> remarks) {
         List<String> all = Stream.concat(remarks.stream(), placed < instances ? reasons.stream() : Stream.empty())
                 .toList();
-        return new Fit(
+        return Fits.of(
                 id,
                 instances,
                 placed,

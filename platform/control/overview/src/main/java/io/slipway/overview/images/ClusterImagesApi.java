@@ -1,5 +1,8 @@
 package io.slipway.overview.images;
 
+import io.slipway.client.Images;
+import io.slipway.client.Images.Registries;
+import io.slipway.client.Images.RemovedTeams;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -58,7 +61,7 @@ public final class ClusterImagesApi implements HttpHandler {
                             Need.VIEW,
                             "Lists the images of all tasks, jobs and kept versions.")
                     .shows(Shows.OPERATORS_TASKS)
-                    .returns(200, NeededImages.class)
+                    .returns(200, Images.Needed.class)
                     .by((api, request, path) -> api.needed()),
             Route.of(
                             "listRemovedTeams",
@@ -85,7 +88,7 @@ public final class ClusterImagesApi implements HttpHandler {
                             Need.VIEW,
                             "Returns the digests that an app or pod runs.")
                     .shows(Shows.OWN)
-                    .returns(200, RunningImages.class)
+                    .returns(200, Images.Running.class)
                     .by((api, request, path) -> api.running(PathId.absolute(path.get("id")), Sight.of(request))));
 
     /** What it serves. */
@@ -99,15 +102,6 @@ public final class ClusterImagesApi implements HttpHandler {
     private final Router router = ROUTES.router(this)
             .onFailure(NotLeadingException.class, RetryResponses::unavailable)
             .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
-
-    /** All of them: there is no answer with a part. */
-    record NeededImages(List<String> images) {}
-
-    /** The times by the names of the teams, which may exist again. */
-    record RemovedTeams(Map<String, Instant> removed) {}
-
-    /** The registries of operators that have rights by team. */
-    public record Registries(List<RegistryLogins.ClusterRegistry> registries) {}
 
     public ClusterImagesApi(
             Scheduler scheduler,
@@ -144,7 +138,7 @@ public final class ClusterImagesApi implements HttpHandler {
                 .keptImages()
                 .thenCombineAsync(jobs.get(), (kept, all) -> Stream.concat(kept.names(), ofJobs(all)))
                 .thenCompose(defined -> master.get()
-                        .thenApplyAsync(view -> json(new NeededImages(Stream.concat(defined, ofTasks(view))
+                        .thenApplyAsync(view -> json(new Images.Needed(Stream.concat(defined, ofTasks(view))
                                 .distinct()
                                 .sorted()
                                 .toList()))));

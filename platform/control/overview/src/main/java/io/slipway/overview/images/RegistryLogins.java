@@ -1,6 +1,7 @@
 package io.slipway.overview.images;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.Images;
 import io.slipway.http.RegistryKey;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
@@ -71,19 +72,12 @@ public final class RegistryLogins {
                 : PullLogin.of(path).map(this::configuration).orElseGet(() -> secrets.apply(path));
     }
 
-    /**
-     * A registry of operators.
-     *
-     * @param certificate the one that it has made itself (PEM)
-     */
-    public record ClusterRegistry(String app, List<String> addresses, Optional<String> certificate) {}
-
     /** Those that all teams use. Only they may tell the nodes what to trust. */
-    public List<ClusterRegistry> ofCluster() {
+    public List<Images.Registry> ofCluster() {
         return registries().stream()
                 .filter(ofOperators)
                 .flatMap(app -> shared(app).stream()
-                        .map(shared -> new ClusterRegistry(app.toString(), shared.addresses(), shared.certificate())))
+                        .map(shared -> new Images.Registry(app.toString(), shared.addresses(), shared.certificate())))
                 .toList();
     }
 

@@ -1,5 +1,7 @@
 package io.slipway.overview.images;
 
+import io.slipway.client.Images;
+import io.slipway.client.Images.ContainerImage;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.template.TaskTemplate;
@@ -7,10 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The images that all instances of an app or pod run, one for each container that has an image. */
-record RunningImages(String id, List<ContainerImage> containers) {
-    /** @param image with its digest */
-    record ContainerImage(String name, String image) {}
+/** Finds the images that all instances of an app or pod run, one for each container that has an image. */
+final class RunningImages {
+    private RunningImages() {}
 
     /**
      * One instance that is not gone.
@@ -24,7 +25,7 @@ record RunningImages(String id, List<ContainerImage> containers) {
      * @param change the release or deployment that is changing it
      * @throws ApiError 409 unless all instances serve the same digests
      */
-    static RunningImages of(RunSpec spec, Optional<String> change, List<Seen> instances) {
+    static Images.Running of(RunSpec spec, Optional<String> change, List<Seen> instances) {
         if (spec.images().isEmpty()) {
             throw refused(spec, "runs without an image");
         }
@@ -41,7 +42,7 @@ record RunningImages(String id, List<ContainerImage> containers) {
                     "has only " + serving + " of " + instances.size() + " instances healthy in its present version;"
                             + " see 'slipway app status " + spec.id() + "'");
         }
-        return new RunningImages(
+        return new Images.Running(
                 spec.id().toString(),
                 TaskTemplate.of(spec).containers().stream()
                         .filter(container -> container.image() != null)

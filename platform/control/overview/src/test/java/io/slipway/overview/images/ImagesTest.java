@@ -3,6 +3,7 @@ package io.slipway.overview.images;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.client.Images;
 import io.slipway.http.RegistryKey;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppRequests;
@@ -88,7 +89,7 @@ class ImagesTest {
                 serving, Map.of(TaskTemplate.of(WEB).containers().get(0).name(), image));
     }
 
-    private static RunningImages running(RunningImages.Seen... instances) {
+    private static Images.Running running(RunningImages.Seen... instances) {
         return RunningImages.of(WEB, Optional.empty(), List.of(instances));
     }
 
@@ -96,7 +97,7 @@ class ImagesTest {
     void anAppHasAnImageOnlyWhenAllInstancesServeOneDigest() {
         RunningImages.Seen good = seen(true, "web@a");
         assertThat(running(good, good).containers())
-                .extracting(RunningImages.ContainerImage::image)
+                .extracting(Images.ContainerImage::image)
                 .containsExactly("web@a");
         assertThatThrownBy(() -> running(good, seen(true, "web@b")))
                 .hasMessageContaining("different images: web@a, web@b");

@@ -1,11 +1,11 @@
 package io.slipway.packages.bundle;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.artifacts.bundle.Manifest;
 import io.slipway.artifacts.cache.StoredFile;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.web.Parts;
+import io.slipway.client.Bundles;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.Repository;
@@ -13,11 +13,13 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +43,9 @@ public final class BundleApi {
         this.copies = copies;
     }
 
-    /** Sends a part of a file: at most {@link Parts#BYTES}, so that followers and agents can forward it in memory. */
+    /**
+     * Sends a part of a file: at most {@link Parts#BYTES}, so that followers and agents can forward it in memory.
+     */
     public HttpResponse part(HttpRequest http, String sha256) {
         StoredFile file = Optional.of(sha256)
                 .filter(Sha256::isOne)
@@ -68,13 +72,14 @@ public final class BundleApi {
         }
     }
 
-    /** Checks a manifest and the space on the disk. Returns the missing files, also the manifest. Changes nothing. */
+    /**
+     * Checks a manifest and the space on the disk. Returns the missing files, also the manifest. Changes nothing.
+     */
     public HttpResponse check(HttpRequest http) {
         try {
             Manifest manifest = Manifest.parse(http.body());
             String id = Sha256.of(http.body());
-            ObjectNode json = Json.object().put("id", id);
-            ArrayNode missing = json.putArray("missing");
+            List<Bundles.MissingFile> missing = new ArrayList<>();
             long bytes = 0;
             List<Manifest.Item> files = new ArrayList<>(store.missing(manifest));
             if (store.find(id).isEmpty()) {
@@ -83,12 +88,12 @@ public final class BundleApi {
             for (Manifest.Item file : files) {
                 long received = store.received(file.sha256());
                 bytes += Math.max(0, file.size() - received);
-                missing.addObject().put("sha256", file.sha256()).put("received", received);
+                missing.add(new Bundles.MissingFile(file.sha256(), received));
             }
             if (bytes > 0) {
                 store.requireSpace(bytes);
             }
-            return json(json.put("missingBytes", bytes));
+            return json(new Bundles.Check(id, missing, bytes));
         } catch (ArtifactException e) {
             throw failed(e);
         }
@@ -102,7 +107,7 @@ public final class BundleApi {
             throw invalid("expected /package/files/<SHA-256> with a part that is not longer than the file");
         }
         try {
-            return json(Json.object().put("received", store.add(sha256, offset, size, http.body())));
+            return json(new Bundles.Received(store.add(sha256, offset, size, http.body())));
         } catch (ArtifactException e) {
             throw failed(e);
         }
@@ -148,28 +153,30 @@ public final class BundleApi {
 
     /** The imported bundles, with the state of the copy on each master. */
     public HttpResponse list(List<Repository> repositories) {
-        ObjectNode json = Json.object();
-        ArrayNode bundles = json.putArray("bundles");
-        for (Repository repository : repositories) {
-            BundleUri.id(repository).ifPresent(id -> {
-                ObjectNode bundle =
-                        bundles.addObject().put("name", repository.name()).put("id", id);
-                ObjectNode masters = bundle.putObject("masters");
-                copies.states(id).forEach(masters::put);
-                store.manifest(id).ifPresent(manifest -> {
-                    if (store.missing(manifest).isEmpty()) {
-                        masters.put(copies.self(), BundleCopies.COMPLETE);
-                    }
-                    bundle.put("files", manifest.files().size()).put("bytes", manifest.bytes());
-                    manifest.runtimes().keySet().forEach(bundle.putArray("runtimes")::add);
-                    ArrayNode packages = bundle.putArray("packages");
-                    manifest.packages()
-                            .forEach(one ->
-                                    packages.addObject().put("name", one.name()).put("version", one.version()));
-                });
-            });
+        return json(new Bundles.Listing(repositories.stream()
+                .flatMap(repository -> BundleUri.id(repository).map(id -> bundle(repository.name(), id)).stream())
+                .toList()));
+    }
+
+    private Bundles.Bundle bundle(String name, String id) {
+        Map<String, String> masters = new LinkedHashMap<>(copies.states(id));
+        Optional<Manifest> manifest = store.manifest(id);
+        if (manifest.filter(known -> store.missing(known).isEmpty()).isPresent()) {
+            masters.put(copies.self(), BundleCopies.COMPLETE);
         }
-        return json(json);
+        return new Bundles.Bundle(
+                name,
+                id,
+                masters,
+                manifest.map(known -> known.files().size()),
+                manifest.map(Manifest::bytes),
+                manifest.stream()
+                        .flatMap(known -> known.runtimes().keySet().stream())
+                        .toList(),
+                manifest.stream()
+                        .flatMap(known -> known.packages().stream())
+                        .map(one -> new Bundles.Content(one.name(), one.version()))
+                        .toList());
     }
 
     /** The Java runtimes in imported bundles, as {@code sha256sum} lists files. */
@@ -184,8 +191,8 @@ public final class BundleApi {
                 200, Headers.of("Content-Type", "text/plain"), lines.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static HttpResponse json(ObjectNode json) {
-        return HttpResponse.json(200, Json.bytes(json));
+    private static HttpResponse json(Object body) {
+        return HttpResponse.json(200, JsonCodec.PLAIN.bytes(body));
     }
 
     private static CosmosException invalid(String why) {

@@ -1,7 +1,7 @@
 package io.slipway.problems.production;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.client.Production;
 import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -33,7 +33,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** {@code /slipway/v1/production}: finds the gaps for each request, and keeps those that are accepted. Thread-safe. */
+/**
+ * {@code /slipway/v1/production}: finds the gaps for each request, and keeps those that are accepted. Thread-safe.
+ */
 public final class ProductionApi {
     private static final String PATH = "/slipway/v1/production";
     private static final int REASON_MAX = 500;
@@ -42,11 +44,11 @@ public final class ProductionApi {
     private static final Routes<ProductionApi> ROUTES = Routes.of(
             Route.of("listGaps", "GET", PATH, Need.VIEW, "Lists what the cluster lacks for production.")
                     .shows(Shows.OWN)
-                    .returns(200, GapList.class)
+                    .returns(200, Production.Gaps.class)
                     .by((api, request, path) -> api.list(request)),
             Route.of("acceptGap", "PUT", PATH + "/accepted", Need.OPERATE, "Accepts a gap, with a reason.")
                     .query(GAP)
-                    .reads(GapReason.class)
+                    .reads(Production.Reason.class)
                     .returns(204)
                     .by((api, request, path) -> api.accept(request)),
             Route.of("reopenGap", "DELETE", PATH + "/accepted", Need.OPERATE, "Takes the acceptance of a gap back.")
@@ -60,12 +62,6 @@ public final class ProductionApi {
     private final Shell<Acceptances, Acceptances.Change, Void> shell;
     private final Supplier<CompletableFuture<ClusterFacts>> facts;
     private final Function<HttpRequest, String> users;
-
-    private record GapList(List<GapRow> gaps) {}
-
-    private record GapRow(@JsonUnwrapped Gap gap, Optional<Acceptance> accepted) {}
-
-    private record GapReason(Optional<String> reason) {}
 
     /**
      * Joins the log, which must not have been started.
@@ -104,11 +100,18 @@ public final class ProductionApi {
         Sight sight = Sight.of(request);
         CompletableFuture<Map<String, Acceptance>> stored = shell.submit((state, now) -> Decision.reply(state.all()));
         return stored.thenCombine(gaps(), (accepted, gaps) -> {
-            List<GapRow> rows = gaps.stream()
+            List<Production.Gap> rows = gaps.stream()
                     .filter(gap -> gap.path().isEmpty() || sight.sees(gap.path()))
-                    .map(gap -> new GapRow(gap, Optional.ofNullable(accepted.get(gap.id()))))
+                    .map(gap -> new Production.Gap(
+                            gap.id(),
+                            gap.kind(),
+                            gap.path(),
+                            gap.cause(),
+                            gap.next(),
+                            Optional.ofNullable(accepted.get(gap.id()))
+                                    .map(one -> new Production.Acceptance(one.reason(), one.by(), one.at()))))
                     .toList();
-            return HttpResponse.json(200, JsonCodec.PLAIN.bytes(new GapList(rows)));
+            return HttpResponse.json(200, JsonCodec.PLAIN.bytes(new Production.Gaps(rows)));
         });
     }
 
@@ -121,7 +124,7 @@ public final class ProductionApi {
     private CompletableFuture<HttpResponse> accept(HttpRequest request) {
         String id = gap(request);
         String reason = JsonCodec.PLAIN
-                .read(ParsedBody.take(request, JsonNode.class, Json::parse), GapReason.class)
+                .read(ParsedBody.take(request, JsonNode.class, Json::parse), Production.Reason.class)
                 .reason()
                 .orElse("")
                 .strip();

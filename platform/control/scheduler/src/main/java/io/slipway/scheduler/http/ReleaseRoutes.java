@@ -1,17 +1,16 @@
 package io.slipway.scheduler.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.client.Release;
+import io.slipway.client.ReleasePlan;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Parameter;
 import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Target;
-import io.slipway.http.paths.Tree;
 import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
-import io.slipway.marathonapi.DeploymentJson;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseJob;
@@ -21,7 +20,6 @@ import io.slipway.runtime.codes.Warning;
 import io.slipway.scheduler.operations.Checks;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.operations.SchedulerApi.Steering;
-import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,60 +47,50 @@ final class ReleaseRoutes {
 
     static final Routes<ReleaseRoutes> ROUTES = Routes.of(
             Call.reading("listReleases", RESOURCE, "Lists the releases under way and the last ones, newest first.")
-                    .returns(200, Listing.class)
+                    .returns(200, Release.Listing.class)
                     .by(Call.to(ReleaseRoutes::list)),
             Call.deploying("createRelease", "POST", RESOURCE, "Starts a release of apps and pods.")
                     .about(BodyTargets::release)
                     .query(CHOICES.toArray(Parameter[]::new))
                     .reads("NewRelease")
-                    .returns(201, ReleaseView.class)
-                    .returns(200, Plan.class)
+                    .returns(201, Release.class)
+                    .returns(200, ReleasePlan.class)
                     .by(Call.to(ReleaseRoutes::create)),
             Route.of("planRelease", "POST", RESOURCE + "/plan", Need.PLAN, "Returns what a release would change.")
                     .sharesPath()
                     .about(BodyTargets::release)
                     .query(CHOICES.toArray(Parameter[]::new))
                     .reads("NewRelease")
-                    .returns(200, Plan.class)
+                    .returns(200, ReleasePlan.class)
                     .by(Call.to(ReleaseRoutes::plan)),
             Call.reading("getRelease", ONE, "Returns a release.")
-                    .returns(200, ReleaseView.class)
+                    .returns(200, Release.class)
                     .by(Call.to((api, call) -> AppRoutes.done(api.answer(call.seen(api.scheduler), 200, id(call))))),
             Route.of("abortRelease", "POST", ONE + "/abort", Need.CHANGE, "Stops a release and rolls it back.")
                     .about(RELEASE)
                     .query(Parameter.flag("rollback", "With false, all instances stay as they are."))
-                    .returns(200, ReleaseView.class)
+                    .returns(200, Release.class)
                     .by(Call.to((api, call) -> api.scheduler
                             .abortRelease(id(call), call.flag("rollback", true), call.options())
                             .thenApply(done -> api.answer(200, id(call))))),
             Route.of("promoteRelease", "POST", ONE + "/promote", Need.CHANGE, "Ends the present step of a release.")
                     .about(RELEASE)
                     .query(STEP, Parameter.flag("full", "End all steps."))
-                    .returns(200, ReleaseView.class)
+                    .returns(200, Release.class)
                     .by(Call.to((api, call) ->
                             api.steer(call, call.flag("full", false) ? Steering.PROMOTE_FULLY : Steering.PROMOTE))),
             Route.of("holdRelease", "POST", ONE + "/hold", Need.CHANGE, "Keeps a release at its present weight.")
                     .about(RELEASE)
                     .query(STEP)
-                    .returns(200, ReleaseView.class)
+                    .returns(200, Release.class)
                     .by(Call.to((api, call) -> api.steer(call, Steering.HOLD))),
             Call.deploying("retryRelease", "POST", ONE + "/retry", "Releases the versions of a failed release again.")
                     .about(RELEASE)
-                    .returns(201, ReleaseView.class)
-                    .returns(200, Plan.class)
+                    .returns(201, Release.class)
+                    .returns(200, ReleasePlan.class)
                     .by(Call.to((api, call) -> api.scheduler
                             .retryRelease(id(call), call.options().with(Checks.of(level(call))))
                             .thenApply(api::answer))));
-
-    private record Listing(List<ReleaseView> releases) {}
-
-    /** The answer to a dry run. */
-    private record Plan(
-            boolean runsJobs,
-            @Tree("[object]") JsonNode steps,
-            List<ChangeView> changes,
-            List<String> warnings,
-            List<WarningView> codedWarnings) {}
 
     private final SchedulerApi scheduler;
 
@@ -111,11 +99,12 @@ final class ReleaseRoutes {
     }
 
     private CompletableFuture<HttpResponse> list(Call call) {
-        List<ReleaseView> all = new ArrayList<>();
+        List<Release> all = new ArrayList<>();
         Snapshot seen = call.seen(scheduler);
-        seen.releases().forEach(release -> all.add(ReleaseView.of(seen, release)));
+        seen.releases()
+                .forEach(release -> all.add(ReleaseResponses.of(seen, release, _ -> List.of(), Optional.empty())));
         Collections.reverse(all);
-        return AppRoutes.done(json(200, new Listing(all)));
+        return AppRoutes.done(json(200, new Release.Listing(all)));
     }
 
     private CompletableFuture<HttpResponse> create(Call call) {
@@ -175,30 +164,12 @@ final class ReleaseRoutes {
 
     /** @param ofFields the warnings that are also in header fields */
     private HttpResponse.Full answer(SchedulerApi.StartedRelease started, List<Warning> ofFields) {
-        List<WarningView> coded = WarningView.of(ofFields, started.coded());
+        ReleasePlan plan = ReleaseResponses.plan(started, ofFields);
         String id = started.release();
-        List<ChangeView> changes = ChangeView.of(started.changes());
         return id == null
-                ? json(
-                        200,
-                        new Plan(
-                                true,
-                                DeploymentJson.steps(started.deployment().steps()),
-                                changes,
-                                started.warnings(),
-                                coded))
+                ? json(200, plan)
                 : Answers.with(
-                        json(
-                                201,
-                                ReleaseView.of(
-                                        scheduler.snapshot(),
-                                        find(scheduler.snapshot(), id),
-                                        scheduler::urls,
-                                        changes,
-                                        started.warnings(),
-                                        coded)),
-                        "Location",
-                        RESOURCE + "/" + id);
+                        json(201, find(scheduler.snapshot(), id, Optional.of(plan))), "Location", RESOURCE + "/" + id);
     }
 
     private static String id(Call call) {
@@ -224,14 +195,14 @@ final class ReleaseRoutes {
     }
 
     private HttpResponse.Full answer(Snapshot snapshot, int status, String id) {
-        return json(
-                status, ReleaseView.of(snapshot, find(snapshot, id), scheduler::urls, List.of(), List.of(), List.of()));
+        return json(status, find(snapshot, id, Optional.empty()));
     }
 
-    private static Release find(Snapshot snapshot, String id) {
+    private Release find(Snapshot snapshot, String id, Optional<ReleasePlan> plan) {
         return snapshot.releases().stream()
                 .filter(release -> release.id().equals(id))
                 .findFirst()
+                .map(release -> ReleaseResponses.of(snapshot, release, scheduler::urls, plan))
                 .orElseThrow(() -> ApiError.unknownRelease(id));
     }
 

@@ -1,5 +1,7 @@
 package io.slipway.scheduler.http;
 
+import io.slipway.client.Groups;
+import io.slipway.client.Release;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Parameter;
@@ -13,7 +15,6 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.scheduler.operations.SchedulerApi;
 import io.slipway.scheduler.timeline.GroupTimeline;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The history of a group as a whole, and the rollbacks of groups, apps and pods. */
@@ -34,13 +35,13 @@ record TimelineRoutes(SchedulerApi scheduler) {
                             Need.VIEW,
                             "Lists the changes of a group, newest first.")
                     .shows(Shows.OWN)
-                    .returns(200, GroupVersions.class)
+                    .returns(200, Groups.Versions.class)
                     .by(Call.to((api, call) ->
-                            api.timeline(call).thenApplyAsync(line -> json(new GroupVersions(line.versions()))))),
+                            api.timeline(call).thenApplyAsync(line -> json(new Groups.Versions(line.versions()))))),
             Route.of("planGroupRollback", "GET", GROUP + "/rollback", Need.VIEW, "Says what a rollback would change.")
                     .shows(Shows.OWN)
                     .query(TO, WITHOUT_DATA)
-                    .returns(200, GroupTimeline.GroupRollback.class)
+                    .returns(200, Groups.Rollback.class)
                     .by(Call.to(TimelineRoutes::plan)),
             Route.of(
                             "rollBackGroup",
@@ -50,20 +51,18 @@ record TimelineRoutes(SchedulerApi scheduler) {
                             "Releases an earlier version of a group.")
                     .about(Call.ID)
                     .query(TO, WITHOUT_DATA, Call.FORCE)
-                    .returns(201, ReleaseView.class)
+                    .returns(201, Release.class)
                     .by(Call.to(TimelineRoutes::rollBack)),
             Route.of("planRollback", "GET", ONE, Need.VIEW, "Says what the rollback of an app or pod would change.")
                     .shows(Shows.OWN)
                     .query(TO, WITHOUT_DATA)
-                    .returns(200, GroupTimeline.GroupRollback.class)
+                    .returns(200, Groups.Rollback.class)
                     .by(Call.to(TimelineRoutes::plan)),
             Route.of("rollBack", "POST", ONE, Need.CHANGE, "Releases an earlier version of an app or pod.")
                     .about(Call.ID)
                     .query(TO, WITHOUT_DATA, Call.FORCE)
-                    .returns(201, ReleaseView.class)
+                    .returns(201, Release.class)
                     .by(Call.to(TimelineRoutes::rollBack)));
-
-    private record GroupVersions(List<GroupTimeline.GroupVersion> versions) {}
 
     private CompletableFuture<GroupTimeline> timeline(Call call) {
         boolean single = !call.request().path().matches("/+slipway/+v1/+groups/.*");
@@ -78,7 +77,7 @@ record TimelineRoutes(SchedulerApi scheduler) {
         return scheduler.timeline(call.id());
     }
 
-    private static GroupTimeline.GroupRollback rollback(GroupTimeline line, Call call) {
+    private static Groups.Rollback rollback(GroupTimeline line, Call call) {
         return line.rollback(to(call), call.flag("withoutData", false));
     }
 
@@ -95,7 +94,10 @@ record TimelineRoutes(SchedulerApi scheduler) {
                 .thenCompose(line -> scheduler.release(
                         new AppRequests()
                                 .release(Json.object()
-                                        .set("apps", rollback(line, call).apps())),
+                                        .set(
+                                                "apps",
+                                                Json.parse(JsonCodec.PLAIN.bytes(
+                                                        rollback(line, call).apps())))),
                         call.options()))
                 .thenApply(started -> new ReleaseRoutes(scheduler).answer(started));
     }

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.moves;
 
+import io.slipway.client.Capacity.AppSpread;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.placement.Distribution;
 import io.slipway.scheduler.decision.DecisionBuilder;

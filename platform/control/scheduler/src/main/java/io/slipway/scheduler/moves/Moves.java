@@ -1,5 +1,7 @@
 package io.slipway.scheduler.moves;
 
+import io.slipway.client.Capacity;
+import io.slipway.client.Capacity.AppSpread;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
@@ -27,13 +29,6 @@ public final class Moves {
     private final Function<Fleet, Survey> surveys;
     private final Consumer<PathId> stoppedFirst;
     private final Rebalancer rebalancer;
-
-    /**
-     * The apps that are not spread evenly.
-     *
-     * @param automatic whether the cluster repairs a lost spread without a request
-     */
-    public record SpreadReport(boolean automatic, List<AppSpread> apps) {}
 
     /** @param stoppedFirst gets each app of which an instance stops to make room for its replacement */
     public Moves(
@@ -91,7 +86,9 @@ public final class Moves {
                 .isPresent();
     }
 
-    /** The apps that depend on one node or zone although another has room; empty until that is known. Any thread. */
+    /**
+     * The apps that depend on one node or zone although another has room; empty until that is known. Any thread.
+     */
     public Optional<List<AppSpread>> lost() {
         return rebalancer.lost();
     }
@@ -109,7 +106,7 @@ public final class Moves {
     }
 
     /** @param rebalance whether to begin spreading the apps at or below the path evenly */
-    public SpreadReport report(Fleet fleet, PathId path, boolean rebalance) {
+    public Capacity.Spread report(Fleet fleet, PathId path, boolean rebalance) {
         if (core.root().group(path).isEmpty() && core.runSpec(path).isEmpty()) {
             throw new ApiError(404, "there is no app, pod or group " + path + "; see 'slipway app list'");
         }
@@ -117,6 +114,6 @@ public final class Moves {
         if (rebalance) {
             rebalancer.request(survey, path, clock.nanoTime());
         }
-        return new SpreadReport(core.rebalances(), rebalancer.report(survey, path, clock.nanoTime()));
+        return new Capacity.Spread(core.rebalances(), rebalancer.report(survey, path, clock.nanoTime()));
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.moves;
 
+import io.slipway.client.Capacity.AppSpread;
 import io.slipway.marathonapi.PathId;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.state.SchedulerCore;
@@ -24,7 +25,9 @@ import java.util.stream.Stream;
 final class Rebalancer {
     private static final Duration SCAN = Duration.ofSeconds(10);
 
-    /** A scan takes longer in a larger cluster, so the next one comes a second later for so many apps times nodes. */
+    /**
+     * A scan takes longer in a larger cluster, so the next one comes a second later for so many apps times nodes.
+     */
     private static final int SCANNED_PER_SECOND = 50_000;
 
     /** A lost spread is repaired without a request only after this time, because a node may fail again. */

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.moves;
 
+import io.slipway.client.Capacity.AppSpread;
 import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
@@ -21,7 +22,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the move that spreads one app better. Placement chooses the target, so preferences and constraints hold. */
+/**
+ * Finds the move that spreads one app better. Placement chooses the target, so preferences and constraints hold.
+ */
 final class SpreadCheck {
     private final Survey survey;
     private final RunSpec app;

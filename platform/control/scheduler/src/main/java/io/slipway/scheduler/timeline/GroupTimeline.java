@@ -1,10 +1,11 @@
 package io.slipway.scheduler.timeline;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.client.Groups;
+import io.slipway.client.Groups.KeptMember;
+import io.slipway.client.Groups.MemberChange;
+import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.comparison.VersionHistory;
-import io.slipway.http.paths.Tree;
-import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
@@ -35,27 +36,6 @@ public final class GroupTimeline {
     private final List<Instant> times;
     private final Predicate<String> hasSecret;
 
-    /** One change of a group, with the commit that a release has recorded. */
-    public record GroupVersion(String version, Optional<String> commit, List<MemberChange> changes) {}
-
-    /**
-     * What changes in one app or pod.
-     *
-     * @param first whether this is its oldest known version
-     * @param fields none for a restart
-     */
-    public record MemberChange(String id, boolean first, List<String> fields) {}
-
-    /** An app or pod that a rollback leaves as it is, although it was different. */
-    public record KeptMember(String id, String reason) {}
-
-    /** @param apps the definitions to release, with their present numbers of instances */
-    public record GroupRollback(
-            String version,
-            List<MemberChange> changes,
-            List<KeptMember> kept,
-            @Tree("[object]") JsonNode apps) {}
-
     /**
      * Reads the core, on its thread.
      *
@@ -84,11 +64,11 @@ public final class GroupTimeline {
     }
 
     /** Newest first. */
-    public List<GroupVersion> versions() {
+    public List<Groups.Version> versions() {
         return times.stream().map(this::version).toList();
     }
 
-    private GroupVersion version(Instant time) {
+    private Groups.Version version(Instant time) {
         List<MemberChange> changes = new ArrayList<>();
         List<String> commits = new ArrayList<>();
         for (MemberHistory member : members) {
@@ -101,7 +81,7 @@ public final class GroupTimeline {
                 made.commit().ifPresent(commits::add);
             });
         }
-        return new GroupVersion(Timestamps.format(time), commits.stream().findFirst(), changes);
+        return new Groups.Version(Timestamps.format(time), commits.stream().findFirst(), changes);
     }
 
     /**
@@ -111,7 +91,7 @@ public final class GroupTimeline {
      * @param withoutData whether a member may return to a version that lacks one of its volumes
      * @throws ApiError 422 if that is not one version, 409 if there is nothing to go back to or a secret is missing
      */
-    public GroupRollback rollback(String to, boolean withoutData) {
+    public Groups.Rollback rollback(String to, boolean withoutData) {
         if (single) {
             return rollback(members.get(0), to, withoutData);
         }
@@ -145,11 +125,15 @@ public final class GroupTimeline {
                                     .collect(Collectors.joining())
                             + ". Name an older version; " + listing());
         }
-        return new GroupRollback(Timestamps.format(time), changes, kept, Json.array(specs, RunSpecJson::write));
+        return new Groups.Rollback(
+                Timestamps.format(time),
+                changes,
+                kept,
+                specs.stream().map(GroupTimeline::tree).toList());
     }
 
     /** Its user has named it, so it can return to any stored version, and runs again if it has ended. */
-    private GroupRollback rollback(MemberHistory member, String to, boolean withoutData) {
+    private Groups.Rollback rollback(MemberHistory member, String to, boolean withoutData) {
         RunSpec present = member.present().spec();
         RunSpec spec = target(member.versions(), to);
         Revision earlier = new Revision(spec.version(), Optional.empty(), spec, Map.of());
@@ -161,13 +145,11 @@ public final class GroupTimeline {
         });
         requireSecrets(spec);
         int instances = present.instances() == 0 ? 0 : instances(present, spec, member.instances());
-        return new GroupRollback(
+        return new Groups.Rollback(
                 Timestamps.format(spec.version()),
                 List.of(new MemberChange(member.id(), false, earlier.differences(member.present()))),
                 List.of(),
-                Json.array(
-                        List.of((withoutData ? member.withoutData(spec) : spec).withInstances(instances)),
-                        RunSpecJson::write));
+                List.of(tree((withoutData ? member.withoutData(spec) : spec).withInstances(instances))));
     }
 
     private static RunSpec target(List<RunSpec> versions, String to) {
@@ -242,5 +224,9 @@ public final class GroupTimeline {
 
     private String listing() {
         return "'slipway group history " + group + "' lists its versions.";
+    }
+
+    private static Json tree(RunSpec spec) {
+        return Json.parse(RunSpecJson.write(spec).toString());
     }
 }

@@ -1,6 +1,10 @@
 package io.slipway.volumes.backups;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.client.Backups;
+import io.slipway.client.Backups.Coverage;
+import io.slipway.client.Backups.ResticAccess;
+import io.slipway.client.Backups.UnableNodes;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -19,7 +23,6 @@ import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
-import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.health.Problem;
 import java.util.List;
@@ -37,7 +40,7 @@ public final class DataBackupsApi implements HttpHandler {
             Route.of("listData", "GET", PATH, Need.VIEW, "Lists all that has data, with its last good backup.")
                     .shows(Shows.OWN)
                     .query(APP)
-                    .returns(200, DataListing.class)
+                    .returns(200, Backups.Data.class)
                     .by((api, request, path) -> api.list(request)),
             Route.of(
                             "setVolumeBackups",
@@ -51,10 +54,12 @@ public final class DataBackupsApi implements HttpHandler {
             Route.of("listVolumeSnapshots", "GET", PATH + "/snapshots", Need.CHANGE, "Lists the backups of a volume.")
                     .about((request, path) -> List.of(app(request).toString()))
                     .query(APP, ORIGIN)
-                    .returns(200, BackupCalls.Snapshots.class)
+                    .returns(200, Backups.Snapshots.class)
                     .by((api, request, path) -> api.find(request)
-                            .thenApply(found -> json(new BackupCalls.Snapshots(
-                                    found.snapshots(),
+                            .thenApply(found -> json(new Backups.Snapshots(
+                                    found.snapshots().stream()
+                                            .map(DataListing::snapshot)
+                                            .toList(),
                                     List.copyOf(found.damaged().keySet()))))),
             Route.of(
                             "revealVolumePassword",
@@ -76,12 +81,6 @@ public final class DataBackupsApi implements HttpHandler {
     private final Router router = ROUTES.router(this)
             .onFailure(NotLeadingException.class, RetryResponses::unavailable)
             .onFailure(RejectedExecutionException.class, RetryResponses::unavailable);
-
-    private record Coverage(Boolean volumes) {}
-
-    private record UnableNodes(List<String> obstacles) {}
-
-    private record ResticAccess(String repository, String password) {}
 
     public DataBackupsApi(VolumeBackups backups) {
         this.backups = backups;

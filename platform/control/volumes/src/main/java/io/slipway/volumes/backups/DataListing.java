@@ -1,9 +1,9 @@
 package io.slipway.volumes.backups;
 
+import io.slipway.client.Backups;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.volumes.backups.VolumeBackupRecord.History;
 import io.slipway.volumes.backups.VolumeBackupRecord.Reading;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,77 +14,36 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Everything that has data, with its last good backup, as the API shows it. It has no secrets.
- *
- * @param volumesOn whether the schedule covers volumes now
- * @param completedRun the backups of volumes have ended that follow the cluster's runs up to this one
- * @param clusterBackup the time of the last good backup of the masters' state
- * @param clusterReadBack when their backups were last found intact
- */
-public record DataListing(
-        boolean volumesOn,
-        long completedRun,
-        Optional<Instant> clusterBackup,
-        Optional<Instant> clusterReadBack,
-        List<DataRow> volumes) {
-    /**
-     * @param id empty, like the node, for a volume that was removed
-     * @param state present, lost, removed, host-path or external
-     * @param failed whether the last attempt has left no backup
-     * @param skipped whether the schedule leaves it out, because it is lost or for the reason in the note
-     * @param readBack when its backups were last found intact
-     * @param readingBack whether a read-back that a user has asked for waits or runs
-     * @param unread whether the last read-back has failed or found damage
-     * @param ownBackups whether its package keeps backups itself
-     * @param excluded whether its definition says that it needs no backups
-     */
-    public record DataRow(
-            String origin,
-            String id,
-            String app,
-            String name,
-            Optional<Integer> instance,
-            String path,
-            String state,
-            String agentId,
-            String host,
-            Optional<BackupCalls.Snapshot> last,
-            boolean pending,
-            boolean failed,
-            boolean skipped,
-            String note,
-            Optional<Instant> readBack,
-            boolean readingBack,
-            boolean unread,
-            boolean ownBackups,
-            boolean excluded) {}
+/** Lists everything that has data, with its last good backup, for the API. */
+final class DataListing {
+    private DataListing() {}
 
     /** @param shown decides by the app of a volume */
-    static DataListing of(
+    static Backups.Data of(
             VolumeBackupsCore core,
             Optional<ClusterBackups> cluster,
             List<DataVolume> volumes,
             Predicate<String> shown) {
-        Map<String, DataRow> rows = new HashMap<>();
+        Map<String, Backups.DataVolume> rows = new HashMap<>();
         core.histories().stream()
                 .filter(one -> one.last().isPresent())
                 .forEach(one -> rows.put(one.origin(), row(core, cluster, one, Optional.empty())));
         volumes.forEach(one -> rows.put(
                 one.origin(),
                 row(core, cluster, core.history(one.origin()).orElse(History.of(one)), Optional.of(one))));
-        return new DataListing(
+        return new Backups.Data(
                 core.settings().on() && cluster.filter(one -> !one.paused()).isPresent(),
                 core.completedRound(),
                 cluster.flatMap(ClusterBackups::last),
                 cluster.flatMap(one -> one.readBacks().last()),
                 rows.values().stream()
                         .filter(row -> shown.test(row.app()))
-                        .sorted(Comparator.comparing(DataRow::name).thenComparing(DataRow::origin))
+                        .sorted(Comparator.comparing(Backups.DataVolume::name)
+                                .thenComparing(Backups.DataVolume::origin))
                         .toList());
     }
 
-    private static DataRow row(
+    private static Backups.DataVolume row(
             VolumeBackupsCore core, Optional<ClusterBackups> cluster, History history, Optional<DataVolume> volume) {
         String exemption = volume.map(core::exemption).orElse("");
         Reading reading = core.reading(history.origin());
@@ -96,18 +55,18 @@ public record DataListing(
                 .map(place -> "its package keeps backups in " + place)
                 .orElse("");
         String caveat = volume.map(DataVolume::caveat).orElse("");
-        return new DataRow(
+        return new Backups.DataVolume(
                 history.origin(),
                 volume.map(DataVolume::id).orElse(""),
                 title.app(),
                 title.name(),
-                Optional.of(title.instance()).filter(index -> index >= 0),
+                Optional.of((long) title.instance()).filter(index -> index >= 0),
                 title.path(),
                 volume.map(one -> one.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'))
                         .orElse("removed"),
                 volume.map(one -> one.node().id()).orElse(""),
                 volume.map(one -> one.node().host()).orElse(""),
-                core.lastGood(history.origin()),
+                core.lastGood(history.origin()).map(DataListing::snapshot),
                 history.isPending(),
                 history.owed().isPresent() && !history.failure().isEmpty(),
                 !exemption.isEmpty()
@@ -120,6 +79,10 @@ public record DataListing(
                 cluster.filter(one -> core.isReadBackRequested(history, one)).isPresent(),
                 !unread.isEmpty(),
                 !own.isEmpty(),
-                volume.filter(core::isExcluded).isPresent());
+                Optional.of(volume.filter(core::isExcluded).isPresent()));
+    }
+
+    static Backups.Snapshot snapshot(BackupCalls.Snapshot stored) {
+        return new Backups.Snapshot(stored.number(), stored.time(), stored.bytes(), false);
     }
 }

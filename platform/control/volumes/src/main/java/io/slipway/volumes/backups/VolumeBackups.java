@@ -1,5 +1,6 @@
 package io.slipway.volumes.backups;
 
+import io.slipway.client.Backups;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.agent.BackupCalls;
@@ -122,7 +123,9 @@ public final class VolumeBackups {
         EventLoop.Timer _ = context.loop().every(CHECK_PERIOD, this::check);
     }
 
-    /** Sets the source of the cluster's schedule, which is empty while there is none. Call it before the log starts. */
+    /**
+     * Sets the source of the cluster's schedule, which is empty while there is none. Call it before the log starts.
+     */
     public void follow(Supplier<Optional<ClusterBackups>> source) {
         cluster = source;
     }
@@ -234,7 +237,7 @@ public final class VolumeBackups {
     }
 
     /** Lists all that has data, with its last backup and read-back. Fails unless this master leads. */
-    public CompletableFuture<DataListing> list(Predicate<String> shown) {
+    public CompletableFuture<Backups.Data> list(Predicate<String> shown) {
         return nodes().volumes()
                 .thenCompose(all ->
                         shell.submit((it, now) -> Decision.reply(DataListing.of(it, cluster.get(), all, shown))));

@@ -3,6 +3,8 @@ package io.slipway.volumes.backups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.client.Backups;
+import io.slipway.client.Node;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.agent.BackupCalls;
@@ -131,7 +133,7 @@ class VolumeBackupsTest implements DataNodes {
         time.settle();
     }
 
-    private DataListing listing() {
+    private Backups.Data listing() {
         return done(backups.list(any -> true));
     }
 
@@ -154,8 +156,8 @@ class VolumeBackupsTest implements DataNodes {
         add("/c", 0, DataVolume.Kind.HOST_PATH, List.of(Map.of("SLIPWAY_BACKUP_OFF", "true")));
 
         assertThat(listing().volumes())
-                .allMatch(DataListing.DataRow::skipped)
-                .map(DataListing.DataRow::excluded)
+                .allMatch(Backups.DataVolume::skipped)
+                .map(row -> row.excluded().orElseThrow())
                 .containsExactly(false, false, true);
     }
 
@@ -205,7 +207,7 @@ class VolumeBackupsTest implements DataNodes {
         assertThat(orders).map(BackupCalls.Take::id).containsExactly("/shop/db0");
         succeed(0);
         assertThat(listing().completedRun()).isEqualTo(2);
-        assertThat(listing().volumes()).map(DataListing.DataRow::skipped).containsExactly(true, false);
+        assertThat(listing().volumes()).map(Backups.DataVolume::skipped).containsExactly(true, false);
 
         volumes.clear();
         add("/kafka", 0);
@@ -232,7 +234,7 @@ class VolumeBackupsTest implements DataNodes {
         volumes.clear();
         series = "lacking";
         round();
-        assertThat(listing().volumes()).map(DataListing.DataRow::state).containsExactly("removed");
+        assertThat(listing().volumes()).map(Backups.DataVolume::state).containsExactly("removed");
         assertThat(backups.problems()).map(Problem::kind).containsExactly("volume-backup-impossible");
     }
 
@@ -307,7 +309,7 @@ class VolumeBackupsTest implements DataNodes {
         assertThat(listing().volumes())
                 .hasSize(3)
                 .filteredOn(row -> row.note().contains("another moment"))
-                .map(DataListing.DataRow::app)
+                .map(Backups.DataVolume::app)
                 .containsExactly("/two");
     }
 

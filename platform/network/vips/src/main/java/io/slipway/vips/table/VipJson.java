@@ -3,8 +3,10 @@ package io.slipway.vips.table;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.Vips;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonPart;
 import io.slipway.runtime.collections.PersistentMap;
 import java.util.regex.Pattern;
@@ -26,17 +28,10 @@ public final class VipJson {
             if (after == null) {
                 json.withArrayProperty("removed").add(key);
             } else {
-                vips.add(write(after));
+                vips.add(JsonCodec.PLAIN.tree(response(after)));
             }
         });
-        return json.set(
-                "problems",
-                Json.array(
-                        to.problems(),
-                        problem -> Json.object()
-                                .put("owner", problem.owner())
-                                .put("label", problem.label())
-                                .put("reason", problem.reason())));
+        return json.set("problems", Json.array(to.problems(), problem -> JsonCodec.PLAIN.tree(response(problem))));
     }
 
     /** Applies {@link #changes}. */
@@ -58,25 +53,29 @@ public final class VipJson {
                                 problem.get("reason").text())));
     }
 
-    private static ObjectNode write(Vip vip) {
-        return Json.object()
-                .put("vip", vip.place())
-                .put("name", vip.name())
-                .put("address", vip.address())
-                .put("protocol", vip.protocol())
-                .put("port", vip.port())
-                .put("owner", vip.owner())
-                .set("backends", Json.array(vip.backends(), VipJson::write));
+    /** A whole table, as the API shows it. */
+    public static Vips.Table response(VipTable table) {
+        return new Vips.Table(
+                table.vips().values().stream().map(VipJson::response).toList(),
+                table.problems().stream().map(VipJson::response).toList());
     }
 
-    private static ObjectNode write(Backend backend) {
-        ObjectNode json = Json.object()
-                .put("task", backend.task())
-                .put("ip", backend.ip())
-                .put("port", backend.port())
-                .put("state", backend.state().name())
-                .put("weight", backend.weight());
-        return backend.gate() == 0 ? json : json.put("gate", backend.gate());
+    private static Vips.Problem response(VipTable.Problem problem) {
+        return new Vips.Problem(problem.owner(), problem.label(), problem.reason());
+    }
+
+    private static Vips.Vip response(Vip vip) {
+        return new Vips.Vip(
+                vip.place(),
+                vip.name(),
+                vip.address(),
+                vip.protocol(),
+                vip.port(),
+                vip.owner(),
+                vip.backends().stream()
+                        .map(one -> new Vips.Backend(
+                                one.task(), one.ip(), one.port(), one.state().name(), one.weight(), one.gate()))
+                        .toList());
     }
 
     private static Vip vip(JsonPart json) {

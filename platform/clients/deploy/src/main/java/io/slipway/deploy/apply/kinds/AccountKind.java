@@ -1,5 +1,6 @@
 package io.slipway.deploy.apply.kinds;
 
+import io.slipway.client.Auth;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.translation.Member;
 import io.slipway.deploy.apply.source.Declared;
@@ -25,16 +26,18 @@ final class AccountKind extends ObjectKind {
         if (!cluster.hasLogins()) {
             return Map.of();
         }
-        List<Json> local = client.accounts().users().stream()
-                .filter(user -> !user.get("is_remote").flag(false)
-                        && !user.get("uid").text("").startsWith("ci:"))
-                .toList();
-        return byName(
-                local,
-                "uid",
-                user -> only(user, "description")
-                        .with("publicKey", user.get("public_key"))
-                        .with("roles", sorted(roles(user))));
+        Map<String, Json> all = new TreeMap<>();
+        for (Auth.User user : client.accounts().users()) {
+            if (!user.origin().isRemote() && !user.uid().startsWith("ci:")) {
+                all.put(
+                        user.uid(),
+                        Json.object()
+                                .with("description", unlessEmpty(user.description()))
+                                .with("publicKey", unlessEmpty(user.publicKey()))
+                                .with("roles", sorted(roles(user))));
+            }
+        }
+        return all;
     }
 
     /** Each installed cluster has its own account for the installer, with its own key. */
@@ -45,9 +48,9 @@ final class AccountKind extends ObjectKind {
         return all;
     }
 
-    private List<String> roles(Json user) {
-        return user.get("grants").items().stream()
-                .map(grant -> role(grant.get("role").text(""), grant.get("path").text("/")))
+    private List<String> roles(Auth.User user) {
+        return user.grants().stream()
+                .map(grant -> role(grant.role().orElse(""), grant.path().orElse("/")))
                 .filter(role -> !isOfTeam(role))
                 .toList();
     }

@@ -3,10 +3,12 @@ package io.slipway.deploy.apply.kinds;
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.file.BackupKey;
 import io.slipway.backups.file.SealingKey;
+import io.slipway.client.Backups;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.validation.MasterRules;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +28,20 @@ final class BackupKind extends ObjectKind {
 
     @Override
     Map<String, Json> read() {
-        Json schedule = client.backups().status().get("schedule");
-        if (!schedule.isObject()) {
+        Backups.Schedule schedule = client.backups().status().schedule().orElse(null);
+        if (schedule == null) {
             return Map.of();
         }
-        Json form = only(schedule, "to", "key", "cron", "keep", "keepDays", "readBack", "s3Endpoint", "s3Region")
-                .with("timezone", schedule.get("zone"))
+        Json form = Json.object()
+                .with("to", schedule.to())
+                .with("key", schedule.key())
+                .with("cron", schedule.cron())
+                .with("keep", schedule.keep())
+                .with("keepDays", schedule.keepDays())
+                .with("readBack", schedule.readBack())
+                .with("s3Endpoint", unlessEmpty(schedule.s3Endpoint()))
+                .with("s3Region", unlessEmpty(schedule.s3Region()))
+                .with("timezone", schedule.zone())
                 .with("volumes", client.backups().data("/").volumesOn());
         return Map.of(ObjectType.SCHEDULE, hidden.present(ObjectType.BACKUPS.key(ObjectType.SCHEDULE), form));
     }
@@ -77,16 +87,20 @@ final class BackupKind extends ObjectKind {
         Json after = step.after();
         // The masters drop the key and the authority of S3 when the service changes.
         Step sent = step.changes("s3Endpoint") ? Step.between(step.object(), Json.MISSING, after) : step;
+        Json set = only(after, "to", "cron", "keep", "keepDays", "readBack", "s3Endpoint", "s3Region");
         client.backups()
-                .schedule(only(after, "to", "cron", "keep", "keepDays", "readBack", "s3Endpoint", "s3Region")
-                        .with("zone", after.get("timezone"))
-                        .with(
-                                "key",
-                                key(step.object())
-                                        .map(key -> Json.of(key.hex()))
-                                        .orElse(Json.MISSING))
-                        .with("s3Credentials", hidden.sent(sent, CREDENTIALS))
-                        .with("s3Ca", hidden.sent(sent, "s3Ca")));
+                .schedule(new Backups.ScheduleChange(
+                        set.get("to").text(),
+                        key(step.object()).map(SealingKey::hex),
+                        set.get("cron").text(),
+                        after.get("timezone").text(),
+                        set.get("keep").number().map(BigDecimal::intValue),
+                        set.get("keepDays").number().map(BigDecimal::intValue),
+                        set.get("s3Endpoint").text(),
+                        set.get("s3Region").text(),
+                        hidden.sent(sent, CREDENTIALS).text(),
+                        hidden.sent(sent, "s3Ca").text(),
+                        set.get("readBack").text()));
         hidden.remember(step);
         if (step.changes("volumes")) {
             client.backups().coverVolumes(after.get("volumes").flag(false)).forEach(cluster::warn);

@@ -62,7 +62,7 @@ public final class Cluster {
     private final Supplier<Map<String, Secret>> secrets;
     private final Supplier<Map<String, String>> deployments;
     private final Map<String, Folders.Item> recorded = new HashMap<>();
-    private final Map<String, Json> notes = new HashMap<>();
+    private final Map<String, Map<String, String>> notes = new HashMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
     private boolean awaitsRights;
     private boolean knowsPolicies = true;
@@ -83,9 +83,9 @@ public final class Cluster {
         this.declared = source.objects().stream().map(Declared::key).collect(Collectors.toSet());
         this.reads = new Reads(releaser);
         this.apps = reads.of(this::readApps);
-        this.teams =
-                reads.of(() -> client.teams().list().stream().map(Team::name).toList());
-        this.logins = reads.of(() -> client.hasFeature("auth"));
+        this.teams = reads.of(
+                () -> client.teams().list().stream().map(Team.Summary::name).toList());
+        this.logins = reads.of(() -> client.about().features().auth());
         this.secrets = reads.of(this::readSecrets);
         this.deployments = reads.of(this::readDeployments);
     }
@@ -106,12 +106,20 @@ public final class Cluster {
     }
 
     /** What is to be remembered about an object, because the cluster does not return it. */
-    public Json notes(String key) {
-        return notes.getOrDefault(key, recorded(key).map(Folders.Item::notes).orElse(Json.object()));
+    public Map<String, String> notes(String key) {
+        return notes.getOrDefault(key, recordedNotes(key));
     }
 
+    Map<String, String> recordedNotes(String key) {
+        return recorded(key).map(Folders.Item::notes).orElse(Map.of());
+    }
+
+    /** An empty value removes the note. */
     void note(String key, String name, String value) {
-        notes.put(key, notes(key).with(name, value.isEmpty() ? Json.MISSING : Json.of(value)));
+        Map<String, String> changed = new TreeMap<>(notes(key));
+        changed.put(name, value);
+        changed.remove(name, "");
+        notes.put(key, changed);
     }
 
     /** Whether it is described as it was when it was last applied. */

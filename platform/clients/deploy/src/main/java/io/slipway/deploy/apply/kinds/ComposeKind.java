@@ -131,7 +131,7 @@ final class ComposeKind extends ObjectKind {
                 cluster.warn(id + " has left " + object.key() + "; --prune removes it");
             }
         }
-        boolean same = cluster.notes(object.key()).get(STATE).text("").equals(state(object));
+        boolean same = cluster.notes(object.key()).getOrDefault(STATE, "").equals(state(object));
         cluster.releaser.use(Json.MISSING);
         List<Json> services = Releaser.members(wanted(object, Json.MISSING));
         if (same
@@ -156,7 +156,9 @@ final class ComposeKind extends ObjectKind {
         return step;
     }
 
-    /** Its services are the fields of one object. So is a hash of what is built, for which a reviewed plan holds. */
+    /**
+     * Its services are the fields of one object. So is a hash of what is built, for which a reviewed plan holds.
+     */
     private Step compared(Declared object, Json sources) {
         Map<String, Json> apps = byName(Releaser.members(wanted(object, Json.MISSING)), "id", app -> app);
         Map<String, Json> before = new TreeMap<>();

@@ -184,7 +184,9 @@ public abstract class ObjectKind {
     /** Called once after all objects are applied. */
     public void finish() {}
 
-    /** After a failure: a sentence for each change of this run that may be its cause, and that no rollback undoes. */
+    /**
+     * After a failure: a sentence for each change of this run that may be its cause, and that no rollback undoes.
+     */
     public List<String> staying() {
         return List.of();
     }
@@ -208,6 +210,10 @@ public abstract class ObjectKind {
     static Json orPresent(Declared object, Json present, String field) {
         Json given = object.json().get(field);
         return given.isMissing() || given.equals(Json.NULL) ? present.get(field) : given;
+    }
+
+    static Json unlessEmpty(String text) {
+        return text.isEmpty() ? Json.MISSING : Json.of(text);
     }
 
     static Json sorted(Collection<String> texts) {

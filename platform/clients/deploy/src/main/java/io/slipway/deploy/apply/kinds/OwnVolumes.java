@@ -27,7 +27,7 @@ public record OwnVolumes(Cluster cluster, List<Volumes.Volume> volumes) {
      */
     public static OwnVolumes of(Cluster cluster, List<String> users, List<Folders.Item> removed) {
         Set<String> noted = removed.stream()
-                .flatMap(item -> Stream.of(item.notes().get(NOTE).text("").split(" ")))
+                .flatMap(item -> Stream.of(item.notes().getOrDefault(NOTE, "").split(" ")))
                 .filter(mark -> !mark.isEmpty())
                 .collect(Collectors.toSet());
         List<Volumes.Volume> all =

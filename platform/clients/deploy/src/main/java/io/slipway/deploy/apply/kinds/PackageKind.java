@@ -110,7 +110,7 @@ final class PackageKind extends ObjectKind {
                                         one.getValue(), OptionLeaves.usual(schemas.apply(object.id()), one.getKey()))
                                 .isEmpty());
         Optional<List<String>> kept =
-                cluster.notes(object.key()).get(KEPT).text().map(text -> List.of(text.split(" ")));
+                Optional.ofNullable(cluster.notes(object.key()).get(KEPT)).map(text -> List.of(text.split(" ")));
         stored.forEach((path, value) -> {
             if (kept.map(names -> names.contains(OptionLeaves.name(path))).orElse(true)) {
                 options.putIfAbsent(path, value);

@@ -6,7 +6,6 @@ import io.slipway.client.PolicyReport;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,31 +22,24 @@ final class PolicyKind extends ObjectKind {
 
     @Override
     Map<String, Json> read() {
-        Json listing = client.policies().list();
-        Json usual = client.policies().show("/").get(STORAGE);
+        Policies.Listing listing = client.policies().list();
+        int usual = client.policies().show("/").storageMb();
         Map<String, Json> all = new TreeMap<>();
-        for (Json policy : listing.get("policies").items()) {
-            String path = policy.get("path").text("");
-            List<String> rules = new ArrayList<>();
-            policy.get(RULES)
-                    .items()
-                    .forEach(rule -> rules.add(
-                            0,
-                            (rule.get("allow").flag(false) ? "allow " : "deny ")
-                                    + rule.get("permit").text("")));
-            boolean ownStorage =
-                    path.lastIndexOf('/') == 0 && !policy.get(STORAGE).equals(usual);
+        for (Policies.Policy policy : listing.policies()) {
+            List<String> rules =
+                    policy.rules().reversed().stream().map(Policies.Rule::text).toList();
+            boolean ownStorage = policy.path().lastIndexOf('/') == 0 && policy.storageMb() != usual;
             if (!rules.isEmpty() || ownStorage) {
                 all.put(
-                        path,
+                        policy.path(),
                         Json.object()
                                 .with(RULES, Json.texts(rules))
-                                .with(STORAGE, ownStorage ? policy.get(STORAGE) : Json.MISSING));
+                                .with(STORAGE, ownStorage ? Json.of(policy.storageMb()) : Json.MISSING));
             }
         }
         all.put(
                 "/",
-                only(listing, SWITCHES.toArray(String[]::new))
+                only(listing.json(), SWITCHES.toArray(String[]::new))
                         .with(RULES, all.getOrDefault("/", Json.MISSING).get(RULES))
                         .with(STORAGE, usual));
         return all;

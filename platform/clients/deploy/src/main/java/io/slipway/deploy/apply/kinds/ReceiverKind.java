@@ -1,13 +1,16 @@
 package io.slipway.deploy.apply.kinds;
 
+import io.slipway.client.Alerts;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.translation.Member;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.apply.source.Source;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Receivers of alerts. */
@@ -24,14 +27,19 @@ final class ReceiverKind extends ObjectKind {
 
     @Override
     Map<String, Json> read() {
-        return byName(client.alerts().list().json().get("receivers").items(), "name", this::form);
+        Map<String, Json> all = new TreeMap<>();
+        client.alerts().list().receivers().forEach(one -> all.put(one.name(), form(one)));
+        return all;
     }
 
-    private Json form(Json row) {
-        Json shown = only(row, "type", "fallback", "severity")
-                .with("teams", sorted(row.get("teams").texts()))
-                .with("every", row.get("everySeconds"));
-        return hidden.present("receiver " + row.get("name").text(""), shown);
+    private Json form(Alerts.Receiver row) {
+        Json shown = Json.object()
+                .with("type", row.type())
+                .with("fallback", row.fallback())
+                .with("severity", row.severity())
+                .with("teams", sorted(row.teams()))
+                .with("every", row.everySeconds());
+        return hidden.present("receiver " + row.name(), shown);
     }
 
     @Override
@@ -66,16 +74,18 @@ final class ReceiverKind extends ObjectKind {
     void write(Step step) {
         Json url = isSet(step.after().get(URL_SECRET)) ? hidden.sent(step, URL_SECRET) : Json.MISSING;
         String token = step.after().get(TOKEN_SECRET).text("");
-        Json fields = only(step.after(), "type", "fallback", "severity")
-                .with("teams", step.after().get("teams"))
-                .with("everySeconds", step.after().get("every"))
-                .with("url", url)
-                .with(
-                        "token",
-                        url.isMissing() || token.isEmpty()
-                                ? hidden.sent(step, TOKEN_SECRET)
-                                : Json.of(cluster.value(token)))
-                .with("ca", hidden.sent(step, "ca"));
+        Json after = step.after();
+        Alerts.ReceiverChange fields = new Alerts.ReceiverChange(
+                after.get("type").text(),
+                url.text(),
+                url.isMissing() || token.isEmpty()
+                        ? hidden.sent(step, TOKEN_SECRET).text()
+                        : Optional.of(cluster.value(token)),
+                hidden.sent(step, "ca").text(),
+                Optional.of(after.get("teams").texts()),
+                after.get("fallback").flag(),
+                after.get("severity").text(),
+                after.get("every").number().map(BigDecimal::longValue));
         if (step.action() == Step.Action.CREATE) {
             client.alerts().add(step.object().id(), fields);
         } else {

@@ -1,8 +1,9 @@
 package io.slipway.deploy.apply.kinds;
 
+import io.slipway.client.Auth;
 import io.slipway.client.ClientException;
-import io.slipway.client.Folders;
 import io.slipway.client.Secret;
+import io.slipway.client.Team;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.deploy.apply.source.Declared;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -28,7 +30,7 @@ final class SecretKind extends ObjectKind {
 
     private final Sops sops;
     private final List<String> changed = new ArrayList<>();
-    private final Supplier<Json> login = cluster.reads.of(client.accounts()::whoami);
+    private final Supplier<Auth.Account> login = cluster.reads.of(client.accounts()::whoami);
 
     SecretKind(Cluster cluster) {
         super(ObjectType.SECRET, cluster);
@@ -83,7 +85,7 @@ final class SecretKind extends ObjectKind {
     private Step encrypted(Declared object, Step step) {
         String state = state(object);
         boolean exists = step.action() == Step.Action.NONE;
-        if (exists && cluster.notes(object.key()).get("state").text("").equals(state)) {
+        if (exists && cluster.notes(object.key()).getOrDefault("state", "").equals(state)) {
             return step;
         }
         Step changed = exists ? step.with(Step.Action.UPDATE).noting(List.of("its value changes")) : step;
@@ -125,20 +127,21 @@ final class SecretKind extends ObjectKind {
 
     /** A secret that somebody else has filled is left alone. */
     private Step token(Declared object, Step step) {
-        Json notes = cluster.recorded(object.key()).map(Folders.Item::notes).orElse(Json.MISSING);
-        Optional<Instant> expires = notes.get("expires").text().map(Instant::parse);
+        Map<String, String> notes = cluster.recordedNotes(object.key());
+        Optional<Instant> expires = Optional.ofNullable(notes.get("expires")).map(Instant::parse);
         boolean other = expires.isPresent()
-                && !notes.get("source").equals(cluster.notes(object.key()).get("source"));
+                && !Objects.equals(
+                        notes.get("source"), cluster.notes(object.key()).get("source"));
         boolean ends = expires.filter(cluster.caller.clock().now().plus(RENEWAL)::isAfter)
                 .isPresent();
-        return other || ends || isRevoked(object, notes.get("token").text(""))
+        return other || ends || isRevoked(object, notes.getOrDefault("token", ""))
                 ? step.with(Step.Action.UPDATE).noting(List.of("it gets a new token"))
                 : step;
     }
 
     /** A leaked token must not be able to prolong itself, so the masters give none to an API token. */
     private Step permitted(Step step) {
-        if (!step.action().changes() || !login.get().get("api_token").flag(false)) {
+        if (!step.action().changes() || !login.get().apiToken()) {
             return step;
         }
         String why = "an API token cannot create its token; apply this once after 'slipway auth login'";
@@ -156,10 +159,15 @@ final class SecretKind extends ObjectKind {
             if (id.isEmpty()) {
                 return false;
             }
-            Json visible = uid.startsWith("ci:")
-                    ? client.teams().get(ownerOf(object)).json().get("accounts")
-                    : Json.array(client.accounts().tokens(true));
-            return visible.isArray() && texts(visible).noneMatch(id::equals);
+            Optional<Stream<String>> visible = uid.startsWith("ci:")
+                    ? client.teams()
+                            .get(ownerOf(object))
+                            .ciAccounts()
+                            .map(all -> all.stream()
+                                    .flatMap(account -> account.tokens().stream())
+                                    .map(Team.CiToken::id))
+                    : Optional.of(client.accounts().tokens(true).stream().map(Auth.Token::id));
+            return visible.filter(ids -> ids.noneMatch(id::equals)).isPresent();
         } catch (ClientException e) {
             if (e.status() == 403) {
                 return false;
@@ -227,11 +235,11 @@ final class SecretKind extends ObjectKind {
 
     private String newToken(Declared object) {
         long now = cluster.caller.clock().now().toEpochMilli();
-        Json token = client.accounts()
+        Auth.Token token = client.accounts()
                 .newToken("apply-" + now, "366d", object.json().get("tokenOf").text());
-        cluster.note(object.key(), "token", token.get("id").text(""));
-        cluster.note(object.key(), "expires", token.get("expires").text(""));
-        return token.get("token").text("");
+        cluster.note(object.key(), "token", token.id());
+        cluster.note(object.key(), "expires", token.expires().toString());
+        return token.token();
     }
 
     /** At the end, because a release may have replaced the tasks meanwhile. */
@@ -283,8 +291,7 @@ final class SecretKind extends ObjectKind {
         Map<String, Json> all = new TreeMap<>(all());
         all.replaceAll((path, any) -> {
             String[] source = cluster.notes(ObjectType.SECRET.key(path))
-                    .get("source")
-                    .text("")
+                    .getOrDefault("source", "")
                     .split(" ", 2);
             return source.length == 2
                     ? Json.object().with(source[0], source[1])

@@ -1,5 +1,6 @@
 package io.slipway.deploy.apply.kinds;
 
+import io.slipway.client.Team;
 import io.slipway.client.TeamChange;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.comparison.Difference;
@@ -12,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -23,8 +25,7 @@ final class TeamKind extends ObjectKind {
     private static final String HOST = "host:";
     private static final String RECEIVERS = "receiverHosts";
 
-    private final Function<String, Json> teams =
-            cluster.reads.by(name -> client.teams().get(name).json());
+    private final Function<String, Team> teams = cluster.reads.by(client.teams()::get);
 
     TeamKind(Cluster cluster) {
         super(ObjectType.TEAM, cluster);
@@ -37,39 +38,42 @@ final class TeamKind extends ObjectKind {
         return all;
     }
 
-    private Json details(String name) {
-        return cluster.teams().contains(name) ? teams.apply(name) : Json.MISSING;
+    private Optional<Team> details(String name) {
+        return Optional.of(name).filter(cluster.teams()::contains).map(teams);
     }
 
     @Override
     public Json present(String name) {
-        Json team = details(name);
-        if (team.isMissing()) {
-            return team;
-        }
+        return details(name).map(TeamKind::form).orElse(Json.MISSING);
+    }
+
+    private static Json form(Team team) {
         Map<String, Json> members = new TreeMap<>();
         Map<String, Json> accounts = new TreeMap<>();
-        for (Json member : team.get("members").items()) {
-            String uid = member.get("name").text("");
-            if (member.get("path").text("").equals("/" + name)) {
-                (uid.startsWith("ci:") ? accounts : members)
-                        .merge(uid.replaceFirst("^ci:[^:]*:", ""), member.get("role"), TeamKind::higher);
+        for (Team.Member member : team.people().orElse(List.of())) {
+            if (member.path().equals("/" + team.name())) {
+                (member.name().startsWith("ci:") ? accounts : members)
+                        .merge(member.name().replaceFirst("^ci:[^:]*:", ""), Json.of(member.role()), TeamKind::higher);
             }
         }
-        List<Json> reserved = team.get("names").items().stream()
-                .filter(one -> one.get("reservedFor").text("").equals(name))
-                .toList();
-        return only(team, "description")
+        Map<String, Json> groups = new TreeMap<>();
+        team.groups().orElse(List.of()).forEach(group -> groups.put(group.name(), Json.of(group.role())));
+        Map<String, Json> names = new TreeMap<>();
+        team.names().stream()
+                .filter(one -> one.reservedFor().equals(Optional.of(team.name())))
+                .forEach(one -> names.put(one.name(), shares(Json.texts(one.sharedWith()))));
+        return Json.object()
+                .with("description", unlessEmpty(team.summary().description()))
                 .with("members", Json.object(members))
-                .with("groups", Json.object(byName(team.get("groups").items(), "name", group -> group.get("role"))))
+                .with("groups", Json.object(groups))
                 .with("accounts", Json.object(accounts))
-                .with("limits", Json.object(team.at("quota", "limit").fields()))
-                .with("guarantees", Json.object(team.at("quota", "guarantee").fields()))
-                .with("names", Json.object(byName(reserved, "name", one -> shares(one.get("sharedWith")))))
-                .with(RECEIVERS, sorted(team.get(RECEIVERS).texts()))
-                .with("pool", team.at("pool", "name"))
-                .with("exclusive", team.at("pool", "exclusive").flag(false))
-                .with("countsDisk", team.get("countsDisk").flag(false));
+                .with("limits", Json.numbers(team.summary().quota().limit()))
+                .with("guarantees", Json.numbers(team.summary().quota().guarantee()))
+                .with("names", Json.object(names))
+                .with(RECEIVERS, sorted(team.receiverHosts().orElse(List.of())))
+                .with("pool", team.pool().map(pool -> Json.of(pool.name())).orElse(Json.MISSING))
+                .with("exclusive", team.pool().filter(Team.Pool::exclusive).isPresent())
+                .with("countsDisk", team.countsDisk());
     }
 
     private static Json higher(Json one, Json other) {
@@ -90,8 +94,9 @@ final class TeamKind extends ObjectKind {
     @Override
     Step plan(Declared object) {
         Step step = super.plan(object);
-        Json team = details(object.id());
-        boolean hidden = !team.isMissing() && team.get("accounts").isMissing() && !isSet(team.get("members"));
+        boolean hidden = details(object.id())
+                .filter(team -> team.ciAccounts().isEmpty() && team.members().isEmpty())
+                .isPresent();
         return hidden
                         && cluster.hasLogins()
                         && PEOPLE.stream().anyMatch(field -> isSet(object.json().get(field)))

@@ -1,8 +1,11 @@
 package io.slipway.deploy.apply.kinds;
 
+import io.slipway.client.Auth;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -21,7 +24,12 @@ final class TrustKind extends ObjectKind {
         if (cluster.hasLogins()) {
             client.accounts()
                     .trusts()
-                    .forEach((name, row) -> all.put(name, only(row, FIELDS).with("lifetime", row.get("seconds"))));
+                    .forEach((name, row) -> all.put(
+                            name,
+                            only(row.json(), FIELDS)
+                                    .with(
+                                            "lifetime",
+                                            row.seconds().map(Json::of).orElse(Json.MISSING))));
         }
         return all;
     }
@@ -37,10 +45,20 @@ final class TrustKind extends ObjectKind {
 
     @Override
     void write(Step step) {
+        Json form = only(step.after(), FIELDS);
+        Map<String, String> claims = new LinkedHashMap<>();
+        form.get("claims").fields().forEach((name, value) -> claims.put(name, value.text(value.toString())));
         client.accounts()
                 .trust(
                         step.object().id(),
-                        only(step.after(), FIELDS).with("seconds", step.after().get("lifetime")));
+                        new Auth.Trust(
+                                form.get("account").text(""),
+                                form.get("issuer").text(""),
+                                claims,
+                                form.get("audience").text(),
+                                form.get("ca").text(),
+                                form.get("preview").text(),
+                                step.after().get("lifetime").number().map(BigDecimal::longValue)));
     }
 
     @Override

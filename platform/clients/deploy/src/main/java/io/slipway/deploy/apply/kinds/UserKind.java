@@ -1,6 +1,7 @@
 package io.slipway.deploy.apply.kinds;
 
 import io.slipway.client.ClientException;
+import io.slipway.client.ServiceUser;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
@@ -32,18 +33,27 @@ final class UserKind extends PartKind {
 
     @Override
     Map<String, Json> read(String service) {
-        List<Json> users = client.service(service).report("users", Map.of()).get("users").items().stream()
-                .filter(user -> !user.at("authorization", "superUser").flag(false))
-                .toList();
-        return byName(
-                users,
-                "name",
-                user -> hidden.present(
-                        "user " + service + "/" + user.get("name").text(""),
-                        form(
-                                user.get("authorization"),
-                                user.at("quotas", "producerByteRate"),
-                                user.at("quotas", "consumerByteRate"))));
+        Map<String, Json> all = new TreeMap<>();
+        for (ServiceUser user : client.service(service).users()) {
+            ServiceUser.Authorization access = user.authorization();
+            if (!access.superUser()) {
+                all.put(
+                        user.name(),
+                        hidden.present(
+                                "user " + service + "/" + user.name(),
+                                form(
+                                        Json.object()
+                                                .with("read", Json.texts(access.read()))
+                                                .with("write", Json.texts(access.write()))
+                                                .with(
+                                                        "groups",
+                                                        Json.texts(
+                                                                access.groups().orElse(List.of()))),
+                                        Json.of(user.rates().producerByteRate()),
+                                        Json.of(user.rates().consumerByteRate()))));
+            }
+        }
+        return all;
     }
 
     private static Json form(Json access, Json writes, Json reads) {

@@ -131,7 +131,9 @@ final class WorkloadKind extends ObjectKind {
         }
     }
 
-    /** Returns whether the cluster accepts them. A refusal of many files is traced to its causes by halving them. */
+    /**
+     * Returns whether the cluster accepts them. A refusal of many files is traced to its causes by halving them.
+     */
     private boolean compare(List<Declared> batch, List<Step> steps, List<String> errors) {
         try {
             ReleasePlan plan = cluster.releaser.preview(
@@ -221,7 +223,7 @@ final class WorkloadKind extends ObjectKind {
                 : "";
         boolean otherJobs = cluster.recorded(object.key())
                 .filter(item -> !item.digest().isEmpty()
-                        && !item.notes().get(JOBS).text("").equals(jobs))
+                        && !item.notes().getOrDefault(JOBS, "").equals(jobs))
                 .isPresent();
         List<String> runs = object.json().get(JOBS).items().stream()
                 .map(job -> "runs the job " + job.get("id").text(job.get("from").text("") + "/release"))

@@ -19,7 +19,8 @@ record WriteOnly(Cluster cluster, List<String> secrets, List<String> texts) {
     Json present(String key, Json object) {
         Json result = object;
         for (String field : fields().toList()) {
-            result = result.with(field, cluster.notes(key).get(field));
+            result =
+                    result.with(field, ObjectKind.unlessEmpty(cluster.notes(key).getOrDefault(field, "")));
         }
         return result;
     }

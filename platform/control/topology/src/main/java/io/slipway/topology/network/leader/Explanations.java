@@ -1,5 +1,6 @@
 package io.slipway.topology.network.leader;
 
+import io.slipway.client.Network;
 import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.master.view.AgentView;
@@ -19,7 +20,6 @@ import io.slipway.topology.network.plan.Peer;
 import io.slipway.topology.network.plan.Share;
 import io.slipway.topology.network.plan.TeamMode;
 import io.slipway.topology.network.plan.Tenant;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -40,28 +40,6 @@ final class Explanations {
 
     /** A running task. Its node's address is {@code node}, and its own may be empty. */
     private record Placed(Tenant tenant, AgentInfo agent, String node, String address, Set<Integer> onlyUdp) {}
-
-    /**
-     * The verdict about one port of one task.
-     *
-     * @param port 0 for all that it does not declare
-     * @param fix a command, or empty
-     */
-    record NetworkWay(String to, String node, int port, String address, boolean reaches, String reason, String fix) {}
-
-    /**
-     * The verdicts. It reaches the target if it reaches a port of each task.
-     *
-     * @param routed whether a load balancer has a route to one of the ports, which is for all clients
-     */
-    record NetworkCheck(String from, String to, boolean reaches, boolean routed, List<NetworkWay> ways) {}
-
-    /** Connections that were refused, or would be. */
-    record NetworkRefusal(
-            String from, String source, String to, int port, String protocol, String node, Instant last, String fix) {}
-
-    /** The refusals, and the hosts whose agents did not send theirs. */
-    record NetworkRefusals(String teams, String ports, List<NetworkRefusal> refusals, List<String> unanswered) {}
 
     Explanations(Survey survey, Sight sight) {
         this.survey = survey;
@@ -101,7 +79,7 @@ final class Explanations {
      * @param from a path, a team or {@code OUTSIDE}
      * @param to a path or an address, with a port after a colon or without
      */
-    NetworkCheck check(String from, String to) {
+    Network.Check check(String from, String to) {
         String[] target = (to + ":").split(":", 3);
         List<Placed> servers = tasks.stream()
                 .filter(task -> Cidr.isAddress(target[0])
@@ -125,7 +103,7 @@ final class Explanations {
                 && !sight.sees(servers.get(0).tenant().path())) {
             throw new ApiError(403, Sight.hidden("the way from " + from + " to " + to));
         }
-        List<List<NetworkWay>> judged = servers.stream()
+        List<List<Network.Way>> judged = servers.stream()
                 .map(server -> ports(server, target[1]).stream()
                         .map(port -> judge(sender, server, port))
                         .toList())
@@ -134,15 +112,15 @@ final class Explanations {
                 client.orElse(servers.get(0)),
                 judged.stream()
                         .flatMap(List::stream)
-                        .filter(NetworkWay::reaches)
-                        .map(NetworkWay::address)
+                        .filter(Network.Way::reaches)
+                        .map(Network.Way::address)
                         .filter(address -> address.matches(".*:[1-9][0-9]*"))
                         .limit(TRIED_MAX)
                         .toList());
-        List<List<NetworkWay>> ways = judged.stream()
+        List<List<Network.Way>> ways = judged.stream()
                 .map(ofTask -> ofTask.stream()
                         .map(way -> silent.containsKey(way.address())
-                                ? new NetworkWay(
+                                ? new Network.Way(
                                         way.to(),
                                         way.node(),
                                         way.port(),
@@ -153,10 +131,10 @@ final class Explanations {
                                 : way)
                         .toList())
                 .toList();
-        return new NetworkCheck(
+        return new Network.Check(
                 from,
                 to,
-                ways.stream().allMatch(ofTask -> ofTask.stream().anyMatch(NetworkWay::reaches)),
+                ways.stream().allMatch(ofTask -> ofTask.stream().anyMatch(Network.Way::reaches)),
                 servers.stream()
                         .flatMap(server -> ports(server, target[1]).stream())
                         .anyMatch(Tenant.Port::routed),
@@ -209,7 +187,7 @@ final class Explanations {
         return named.isEmpty() ? List.of(Tenant.Port.undeclared(Integer.parseInt("0" + word))) : named;
     }
 
-    private NetworkWay judge(int sender, Placed server, Tenant.Port port) {
+    private Network.Way judge(int sender, Placed server, Tenant.Port port) {
         Tenant tenant = server.tenant();
         boolean direct = !server.address().isEmpty() && sender != Party.OUTSIDE;
         int number = direct || port.host() == 0 ? port.inside() : port.host();
@@ -218,7 +196,7 @@ final class Explanations {
                 + (server.onlyUdp().contains(port.host() > 0 ? port.host() : port.inside()) ? "/udp" : "");
         String node = server.agent().hostname();
         if (!direct && !tenant.isOnHost() && port.host() == 0) {
-            return new NetworkWay(
+            return new Network.Way(
                     tenant.path(),
                     node,
                     port.inside(),
@@ -239,7 +217,7 @@ final class Explanations {
                 ? ", and only a port that its definition declares can be shared"
                 : ", and has not shared the port with " + plan.guestName(sender)
                         + (port.routed() ? "; but its route at edge is open to all" : "");
-        return new NetworkWay(
+        return new Network.Way(
                 tenant.path(),
                 node,
                 port.inside(),
@@ -301,11 +279,11 @@ final class Explanations {
     }
 
     /** Returns what agents have noted, without what has been allowed or removed since. The latest come first. */
-    NetworkRefusals refusals() {
+    Network.Refusals refusals() {
         List<Survey.Answer> answers =
                 plan.peers().isEmpty() ? List.of() : survey.ask(survey.agents(), plan.settings(), false, true);
         Set<List<Object>> seen = new HashSet<>();
-        return new NetworkRefusals(
+        return new Network.Refusals(
                 plan.settings().teams().word(),
                 plan.settings().ports().mode().word(),
                 answers.stream()
@@ -313,7 +291,7 @@ final class Explanations {
                                 .flatMap(report -> report.refusals().stream())
                                 .flatMap(one -> refusal(answer, one).stream()))
                         .filter(one -> sight.sees(path(one.from())) || sight.sees(one.to()))
-                        .sorted(Comparator.comparing(NetworkRefusal::last).reversed())
+                        .sorted(Comparator.comparing(Network.Refused::last).reversed())
                         .filter(one -> seen.add(List.of(
                                 one.from(),
                                 one.from().equals(Share.OUTSIDE) ? one.source() : "",
@@ -327,7 +305,7 @@ final class Explanations {
                         .toList());
     }
 
-    private Optional<NetworkRefusal> refusal(Survey.Answer noted, NodeReport.Refusal one) {
+    private Optional<Network.Refused> refusal(Survey.Answer noted, NodeReport.Refusal one) {
         String number = String.valueOf(one.port());
         boolean remote = plan.peers().stream()
                 .anyMatch(peer ->
@@ -353,7 +331,7 @@ final class Explanations {
                 .map(task -> task.tenant().path())
                 .findFirst()
                 .orElse(one.sender() == Party.OPERATOR ? "a container outside teams" : guest);
-        return Optional.of(new NetworkRefusal(
+        return Optional.of(new Network.Refused(
                 from,
                 one.source(),
                 server.map(task -> task.tenant().path()).orElse(one.destination()),

@@ -1,6 +1,7 @@
 package io.slipway.topology.network.leader;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.client.Network;
 import io.slipway.http.HttpError;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -62,7 +63,7 @@ public final class NetworkApi {
                             Need.VIEW,
                             "Returns the settings of the container network, and the shares.")
                     .shows(Shows.OWN)
-                    .returns(200, NetworkStatus.class)
+                    .returns(200, Network.Status.class)
                     .by((api, request, path) -> answer(Runnable::run, () -> api.status(request, List.of()))),
             Route.of(
                             "changeNetwork",
@@ -70,8 +71,8 @@ public final class NetworkApi {
                             PREFIX,
                             Need.ADMINISTER,
                             "Switches the container network, or closes teams and ports.")
-                    .reads(NetworkChange.class)
-                    .returns(200, NetworkStatus.class)
+                    .reads(Network.Update.class)
+                    .returns(200, Network.Status.class)
                     .by((api, request, path) -> answer(api.worker, () -> api.change(request))),
             Route.of(
                             "listNetworkNodes",
@@ -81,7 +82,7 @@ public final class NetworkApi {
                             "Asks each agent whether the network works.")
                     .shows(Shows.NO_DEFINITIONS)
                     .query(Parameter.flag("probe", "Send packets of the full size through the tunnel."))
-                    .returns(200, NetworkNodes.class)
+                    .returns(200, Network.Agents.class)
                     .by((api, request, path) -> answer(
                             api.readers, () -> api.nodes(query(request, "probe").equals("true")))),
             Route.of(
@@ -91,7 +92,7 @@ public final class NetworkApi {
                             Need.VIEW,
                             "Lists the connections that closed teams and ports refuse.")
                     .shows(Shows.OWN)
-                    .returns(200, Explanations.NetworkRefusals.class)
+                    .returns(200, Network.Refusals.class)
                     .by((api, request, path) ->
                             answer(api.readers, () -> new Explanations(api.survey, Sight.of(request)).refusals())),
             Route.of("checkNetwork", "GET", PREFIX + "/check", Need.VIEW, "Says whether one workload reaches another.")
@@ -99,7 +100,7 @@ public final class NetworkApi {
                     .query(
                             Parameter.text("from", "A path, a team or OUTSIDE."),
                             Parameter.text("to", "A path or an address, with a port after a colon."))
-                    .returns(200, Explanations.NetworkCheck.class)
+                    .returns(200, Network.Check.class)
                     .by((api, request, path) -> answer(
                             api.readers,
                             () -> new Explanations(api.survey, Sight.of(request))
@@ -111,8 +112,8 @@ public final class NetworkApi {
                             Need.CHANGE,
                             "Shares a path with other teams, or ends that.")
                     .about(Target.parameter("path"))
-                    .reads(ShareChange.class)
-                    .returns(200, NetworkStatus.class)
+                    .reads(Network.ShareChange.class)
+                    .returns(200, Network.Status.class)
                     .by((api, request, path) -> answer(api.readers, () -> api.share("/" + path.get("path"), request))),
             Route.of(
                             "awaitNetworkPlan",
@@ -136,27 +137,6 @@ public final class NetworkApi {
     private final BooleanSupplier allPorts;
     private final ExecutorService worker = threads("network", 1);
     private final ExecutorService readers = threads("network-reader", READERS);
-
-    /** A share. It is not in effect if its label means a team that has been removed. */
-    private record NetworkShare(String path, String with, List<String> ports, boolean byLabel, boolean inEffect) {}
-
-    private record NetworkStatus(
-            boolean containers,
-            boolean allPorts,
-            String teams,
-            String ports,
-            List<String> openPorts,
-            String range,
-            int mtu,
-            boolean wireguard,
-            List<String> trusted,
-            int agents,
-            List<NetworkShare> shares,
-            List<String> warnings) {}
-
-    private record NetworkNode(String host, String subnet, int containers, boolean current, List<String> problems) {}
-
-    private record NetworkNodes(List<NetworkNode> nodes) {}
 
     private NetworkApi(Survey survey, EventLog events, BooleanSupplier allPorts) {
         this.network = survey.network();
@@ -201,11 +181,11 @@ public final class NetworkApi {
         return pool;
     }
 
-    private NetworkStatus status(HttpRequest request, List<String> warnings) {
+    private Network.Status status(HttpRequest request, List<String> warnings) {
         NetworkPlan plan = network.plan();
         NetworkSettings settings = plan.settings();
         Sight sight = Sight.of(request);
-        return new NetworkStatus(
+        return new Network.Status(
                 settings.containers(),
                 allPorts.getAsBoolean(),
                 settings.teams().word(),
@@ -222,7 +202,7 @@ public final class NetworkApi {
                         .filter(share -> sight.sees(share.path())
                                 || share.guest() == 0
                                 || (sight.sees("/" + share.with()) && AppWishes.isAlive(share, plan)))
-                        .map(share -> new NetworkShare(
+                        .map(share -> new Network.Share(
                                 share.path(),
                                 share.with(),
                                 share.ports(),
@@ -232,9 +212,10 @@ public final class NetworkApi {
                 warnings);
     }
 
-    private NetworkStatus change(HttpRequest request) {
+    private Network.Status change(HttpRequest request) {
         NetworkSettings before = network.settings();
-        NetworkStatus after = status(request, new Switches(survey, network).apply(body(request, NetworkChange.class)));
+        Network.Status after = status(
+                request, new Switches(survey, network).apply(new NetworkChange(body(request, Network.Update.class))));
         if (!before.equals(network.settings())) {
             events.log(
                     "network-changed",
@@ -246,24 +227,27 @@ public final class NetworkApi {
     }
 
     /** Waits for the agents with tasks at that path, so the share is in effect when the answer comes. */
-    private NetworkStatus share(String path, HttpRequest request) {
-        ShareChange change = body(request, ShareChange.class);
+    private Network.Status share(String path, HttpRequest request) {
+        ShareChange change = new ShareChange(body(request, Network.ShareChange.class));
         List<String> warnings = new ArrayList<>(change.narrowed(path, network.shares()));
         network.change(state -> change.applyTo(state, path, network.plan())).join();
         Explanations now = new Explanations(survey, Sight.ALL);
-        warnings.addAll(change.remove() ? List.of() : now.misses(path, change.ports()));
+        warnings.addAll(
+                change.body().remove()
+                        ? List.of()
+                        : now.misses(path, change.body().ports()));
         if (!network.peers().isEmpty()) {
             warnings.addAll(Survey.Lag.lines(survey.awaitPlan(now.agentsOf(path))));
         }
         return status(request, warnings);
     }
 
-    private NetworkNodes nodes(boolean probe) {
+    private Network.Agents nodes(boolean probe) {
         NetworkPlan plan = network.plan();
         List<Survey.Answer> answers = survey.ask(survey.agents(), plan.settings(), probe, false);
         Map<String, List<String>> problems = survey.problems(answers);
-        return new NetworkNodes(answers.stream()
-                .map(one -> new NetworkNode(
+        return new Network.Agents(answers.stream()
+                .map(one -> new Network.Agent(
                         one.host(),
                         plan.peer(one.host())
                                 .map(peer -> peer.subnet().toString())

@@ -1,5 +1,6 @@
 package io.slipway.topology.network.leader;
 
+import io.slipway.client.Network;
 import io.slipway.resources.PortRange;
 import io.slipway.runtime.text.Cidr;
 import io.slipway.topology.network.plan.NetworkSettings;
@@ -8,25 +9,9 @@ import io.slipway.topology.network.plan.TeamMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * What an admin changes. All that it does not name stays.
- *
- * @param ports the mode for machines outside the cluster
- * @param openPorts all ports that are open to those on every agent, such as 8443 or 9000-9010
- * @param force whether to go on although connections or apps would suffer
- */
-record NetworkChange(
-        Optional<Boolean> containers,
-        Optional<String> teams,
-        Optional<String> range,
-        Optional<Integer> mtu,
-        Optional<Boolean> wireguard,
-        @Nullable List<String> trusted,
-        Optional<String> ports,
-        @Nullable List<String> openPorts,
-        boolean force) {
+/** Checks and applies what an admin changes. */
+record NetworkChange(Network.Update body) {
     private static final List<Cidr> RESERVED = Stream.of(
                     "0.0.0.0/8", "11.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/3")
             .map(Cidr::parse)
@@ -42,16 +27,16 @@ record NetworkChange(
      * @throws IllegalArgumentException with a message for users
      */
     NetworkSettings applyTo(NetworkSettings before, int usualMtu) {
-        boolean on = containers.orElse(before.containers());
+        boolean on = body.containers().orElse(before.containers());
         NetworkSettings next = new NetworkSettings(
                 on,
-                teams.map(TeamMode::of).orElse(on ? before.teams() : TeamMode.OPEN),
-                range.map(Cidr::parse).orElse(before.range()),
-                mtu.orElse(Math.min(usualMtu, MTU_MAX)),
-                wireguard.orElse(before.wireguard()),
-                trusted == null
-                        ? before.trusted()
-                        : trusted.stream().map(Cidr::parse).distinct().toList(),
+                body.teams().map(TeamMode::of).orElse(on ? before.teams() : TeamMode.OPEN),
+                body.range().map(Cidr::parse).orElse(before.range()),
+                body.mtu().orElse(Math.min(usualMtu, MTU_MAX)),
+                body.wireguard().orElse(before.wireguard()),
+                body.trusted()
+                        .map(all -> all.stream().map(Cidr::parse).distinct().toList())
+                        .orElse(before.trusted()),
                 before.outside());
         require(
                 next.range().bits() >= 10 && next.range().bits() <= 23,
@@ -74,15 +59,15 @@ record NetworkChange(
     Optional<Outside> outside(NetworkSettings before) {
         Outside earlier = before.outside().orElse(Outside.WATCHED);
         Outside next = new Outside(
-                containers.orElse(before.containers())
-                        ? ports.map(TeamMode::of).orElse(earlier.mode())
+                body.containers().orElse(before.containers())
+                        ? body.ports().map(TeamMode::of).orElse(earlier.mode())
                         : Outside.WATCHED.mode(),
-                openPorts == null
-                        ? earlier.open()
-                        : openPorts.stream()
+                body.openPorts()
+                        .map(all -> all.stream()
                                 .map(NetworkChange::portRange)
                                 .distinct()
-                                .toList());
+                                .toList())
+                        .orElse(earlier.open()));
         require(next.open().size() <= OPEN_MAX, "there can be " + OPEN_MAX + " open ports or ranges of them");
         return Optional.of(next).filter(chosen -> !chosen.equals(Outside.WATCHED));
     }

@@ -1,5 +1,6 @@
 package io.slipway.topology.network.leader;
 
+import io.slipway.client.Network;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.topology.network.plan.NetworkPlan;
 import io.slipway.topology.network.plan.Party;
@@ -11,13 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Shares a path, or ends that.
- *
- * @param with names of teams, {@code ALL} or {@code OUTSIDE}
- * @param ports names or numbers; none for all
- */
-record ShareChange(List<String> with, List<String> ports, boolean remove) {
+/** Checks and applies a request that shares a path, or ends that. */
+record ShareChange(Network.ShareChange body) {
     private static final int PER_TEAM_MAX = 500;
     private static final int PORTS_MAX = 32;
 
@@ -28,16 +24,16 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
      */
     NetworkState applyTo(NetworkState state, String path, NetworkPlan plan) {
         int owner = plan.teamOf(path);
-        if (owner == 0 && !with.stream().allMatch(Share.OUTSIDE::equals)) {
+        if (owner == 0 && !body.with().stream().allMatch(Share.OUTSIDE::equals)) {
             throw ApiError.unprocessable(path + " belongs to no team, so all tasks reach it, and it can only be shared"
                     + " with OUTSIDE; 'slipway team list' shows the teams");
-        } else if (with.isEmpty() || !path.matches("(/[a-z0-9][a-z0-9.-]{0,99}){1,20}")) {
+        } else if (body.with().isEmpty() || !path.matches("(/[a-z0-9][a-z0-9.-]{0,99}){1,20}")) {
             throw ApiError.unprocessable("expected a path such as /bank/db, and at least one team to share it with");
-        } else if (!ports.stream().allMatch(ShareChange::isPort)) {
-            throw ApiError.unprocessable("ports " + ports + ": expected names, or numbers from 1 to 65535");
+        } else if (!body.ports().stream().allMatch(ShareChange::isPort)) {
+            throw ApiError.unprocessable("ports " + body.ports() + ": expected names, or numbers from 1 to 65535");
         }
         Map<String, Share> shares = new TreeMap<>(state.shares());
-        for (String name : with) {
+        for (String name : body.with()) {
             Share share = new Share(
                     path,
                     owner,
@@ -46,7 +42,7 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
                             .filter(party -> party.name().equals(name))
                             .map(Party::id)
                             .orElse(0),
-                    ports,
+                    body.ports(),
                     false);
             if (!AppWishes.isAlive(share, plan)) {
                 throw ApiError.unprocessable("there is no team '" + name
@@ -57,13 +53,13 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
                     Optional.ofNullable(shares.get(share.key()))
                             .map(Share::ports)
                             .orElse(List.of()));
-            if (!remove || !left.isEmpty()) {
+            if (!body.remove() || !left.isEmpty()) {
                 shares.put(share.key(), new Share(path, owner, name, share.guest(), left, false));
             } else if (shares.remove(share.key()) == null) {
                 refuseIfKept(share, shares.values());
             }
         }
-        if (!remove
+        if (!body.remove()
                 && shares.values().stream()
                                 .filter(share -> share.owner() == owner)
                                 .count()
@@ -75,17 +71,17 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
     }
 
     private List<String> portsAfter(Share share, List<String> before) {
-        if (remove && !before.containsAll(ports)) {
+        if (body.remove() && !before.containsAll(body.ports())) {
             throw new ApiError(
                     409,
-                    "no share of " + share.path() + " with " + share.with() + " lists the ports " + ports
+                    "no share of " + share.path() + " with " + share.with() + " lists the ports " + body.ports()
                             + "; 'slipway network status' shows the shares");
         }
-        List<String> after = ports.isEmpty()
-                ? ports
-                : Stream.concat(before.stream(), ports.stream())
+        List<String> after = body.ports().isEmpty()
+                ? body.ports()
+                : Stream.concat(before.stream(), body.ports().stream())
                         .distinct()
-                        .filter(port -> !remove || !ports.contains(port))
+                        .filter(port -> !body.remove() || !body.ports().contains(port))
                         .toList();
         if (after.size() > PORTS_MAX) {
             throw ApiError.unprocessable("a share can list " + PORTS_MAX + " ports; share all of them");
@@ -96,8 +92,8 @@ record ShareChange(List<String> with, List<String> ports, boolean remove) {
     /** Returns a warning for each share of all ports that this one limits. */
     List<String> narrowed(String path, Collection<Share> before) {
         return before.stream()
-                .filter(share -> !ports.isEmpty() && share.ports().isEmpty() && !share.byLabel())
-                .filter(share -> share.path().equals(path) && with.contains(share.with()))
+                .filter(share -> !body.ports().isEmpty() && share.ports().isEmpty() && !share.byLabel())
+                .filter(share -> share.path().equals(path) && body.with().contains(share.with()))
                 .map(share -> share.with() + " had all ports of " + path + ", and now has only these")
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.slipway.topology.network.leader;
 
+import io.slipway.client.Network;
 import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.mesosapi.agent.AgentInfo;
@@ -15,7 +16,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Changes the settings in steps that lose no connection, and takes back what does not work. For one thread; blocks. */
+/**
+ * Changes the settings in steps that lose no connection, and takes back what does not work. For one thread; blocks.
+ */
 record Switches(Survey survey, ClusterNetwork network) {
     private static final int SHOWN = 10;
 
@@ -28,17 +31,21 @@ record Switches(Survey survey, ClusterNetwork network) {
         NetworkSettings before = network.settings();
         NetworkSettings next = change.applyTo(before, before.mtu());
         Optional<Outside> outside = change.outside(before);
-        check(before, next, change.force());
+        check(before, next, change.body().force());
         checkPorts(before, next.with(outside), change);
         List<AgentInfo> agents = survey.agents();
         if (next.containers() && !next.with(true, before.teams()).equals(before)) {
             connect(change, before, agents);
         }
-        if (next.teams() == TeamMode.CLOSED && before.teams() != TeamMode.CLOSED && !change.force()) {
+        if (next.teams() == TeamMode.CLOSED
+                && before.teams() != TeamMode.CLOSED
+                && !change.body().force()) {
             refuseToCut("teams", agents, one -> concernsTeams(one, before));
         }
         Outside ports = next.with(outside).ports();
-        if (ports.mode() == TeamMode.CLOSED && before.ports().mode() != TeamMode.CLOSED && !change.force()) {
+        if (ports.mode() == TeamMode.CLOSED
+                && before.ports().mode() != TeamMode.CLOSED
+                && !change.body().force()) {
             refuseToCut(
                     "ports",
                     agents,
@@ -70,13 +77,13 @@ record Switches(Survey survey, ClusterNetwork network) {
     }
 
     /** An undeclared port shows no path, so it may be a team's, unless closed ports refuse it already. */
-    private boolean concernsTeams(Explanations.NetworkRefusal one, NetworkSettings before) {
+    private boolean concernsTeams(Network.Refused one, NetworkSettings before) {
         return !one.from().equals(Share.OUTSIDE)
                 || network.plan().teamOf(one.to()) != 0
                 || (Cidr.isAddress(one.to()) && before.ports().mode() != TeamMode.CLOSED);
     }
 
-    private void refuseToCut(String what, List<AgentInfo> agents, Predicate<Explanations.NetworkRefusal> cut) {
+    private void refuseToCut(String what, List<AgentInfo> agents, Predicate<Network.Refused> cut) {
         refuseIfAny(
                 what + " stay open, because not all agents are ready; --force closes them anyway",
                 faults(agents, survey.awaitPlan(agents)));
@@ -93,10 +100,12 @@ record Switches(Survey survey, ClusterNetwork network) {
 
     private static void checkPorts(NetworkSettings before, NetworkSettings next, NetworkChange change) {
         refuseIf(
-                !next.containers() && change.ports().map(TeamMode::of).orElse(TeamMode.OPEN) != TeamMode.OPEN,
+                !next.containers() && change.body().ports().map(TeamMode::of).orElse(TeamMode.OPEN) != TeamMode.OPEN,
                 "that needs the container network; run 'slipway network on' first");
         refuseIf(
-                next.ports().mode() == TeamMode.CLOSED && before.ports().mode() == TeamMode.OPEN && !change.force(),
+                next.ports().mode() == TeamMode.CLOSED
+                        && before.ports().mode() == TeamMode.OPEN
+                        && !change.body().force(),
                 "nobody knows yet who would be cut off; run 'slipway"
                         + " network watch --ports', and later 'slipway network refused'");
     }
@@ -128,12 +137,15 @@ record Switches(Survey survey, ClusterNetwork network) {
     private void connect(NetworkChange change, NetworkSettings before, List<AgentInfo> agents) {
         boolean fresh = network.peers().isEmpty();
         NetworkSettings asked = change.applyTo(before, before.mtu());
-        boolean encrypts = !fresh && asked.wireguard() && !before.wireguard() && !change.force();
+        boolean encrypts = !fresh
+                && asked.wireguard()
+                && !before.wireguard()
+                && !change.body().force();
         List<Survey.Answer> answers = survey.askTwice(agents, asked, encrypts);
         refuseIfAny(
                 "nothing was changed, because these agents cannot have this network",
                 answers.stream()
-                        .filter(one -> !change.force() || one.report().isPresent() || one.unable())
+                        .filter(one -> !change.body().force() || one.report().isPresent() || one.unable())
                         .flatMap(one -> one.obstacles().stream().map(why -> one.host() + ": " + why))
                         .toList());
         if (encrypts) {
@@ -162,7 +174,7 @@ record Switches(Survey survey, ClusterNetwork network) {
                 .join();
         List<Survey.Lag> lags = survey.awaitPlan(agents);
         List<String> faults = faults(agents, lags);
-        if (!faults.isEmpty() && !change.force()) {
+        if (!faults.isEmpty() && !change.body().force()) {
             if (!before.containers()
                     && !lags.isEmpty()
                     && lags.stream().allMatch(Survey.Lag::busy)

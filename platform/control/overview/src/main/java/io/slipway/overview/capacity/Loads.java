@@ -1,5 +1,7 @@
 package io.slipway.overview.capacity;
 
+import io.slipway.client.Capacity.Amounts;
+import io.slipway.client.Capacity.Load;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.view.AgentView;
 import io.slipway.mesosapi.agent.TaskUsage;
@@ -8,20 +10,9 @@ import io.slipway.resources.Revocable;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * What some tasks have booked and what they really use.
- *
- * @param mem in MiB
- * @param unmeasured how many of the tasks are missing in {@code used}: new ones, and those of agents that do not report
- */
-record Load(int tasks, int unmeasured, Amounts cpus, Amounts mem) {
-    /**
-     * @param total of the nodes; 0 for a team
-     * @param used including what borrowers use
-     * @param lendable what the nodes offer to borrowers, including what is lent
-     * @param lent what borrowers have, which is not part of {@code booked}
-     */
-    record Amounts(double total, double booked, double used, double lendable, double lent) {}
+/** Adds up what some tasks have booked and what they really use. */
+final class Loads {
+    private Loads() {}
 
     static Load of(List<AgentView> nodes, List<Task> tasks, Measured measured) {
         List<TaskUsage> usage =
@@ -30,6 +21,9 @@ record Load(int tasks, int unmeasured, Amounts cpus, Amounts mem) {
                 .filter(task -> !task.info().isDelegated() && measured.of(task).isEmpty())
                 .count();
         return new Load(
+                "",
+                "",
+                "",
                 tasks.size(),
                 (int) unmeasured,
                 amounts(

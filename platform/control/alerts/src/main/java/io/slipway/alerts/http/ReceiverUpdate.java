@@ -2,6 +2,7 @@ package io.slipway.alerts.http;
 
 import io.slipway.alerts.state.Receiver;
 import io.slipway.alerts.state.Route;
+import io.slipway.client.Alerts;
 import io.slipway.http.HttpError;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.pem.Pem;
@@ -9,28 +10,19 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The body of a request that adds or changes a receiver. What it leaves out stays, or has its default. */
-record ReceiverChange(
-        Optional<String> type,
-        Optional<String> url,
-        Optional<String> token,
-        Optional<String> ca,
-        Optional<List<String>> teams,
-        Optional<Boolean> fallback,
-        Optional<String> severity,
-        Optional<Long> everySeconds) {
+/** Checks and applies a request that adds or changes a receiver. */
+record ReceiverUpdate(Alerts.ReceiverChange body) {
     private static final int SECRET_MAX = 8_000;
     private static final int CA_MAX = 64_000;
     private static final Duration EVERY_MIN = Duration.ofSeconds(10);
     private static final Duration EVERY_MAX = Duration.ofDays(7);
 
     Receiver created(String name) {
-        String text = type.orElse(url.orElse("").startsWith("https://hooks.slack.com/services/") ? "slack" : "webhook");
+        String text = body.type()
+                .orElse(body.url().orElse("").startsWith("https://hooks.slack.com/services/") ? "slack" : "webhook");
         Receiver.Type kind = Stream.of(Receiver.Type.values())
                 .filter(one -> one.text().equals(text))
                 .findAny()
@@ -46,10 +38,10 @@ record ReceiverChange(
 
     Receiver appliedTo(Receiver old) {
         Fields.check(
-                type.orElse(old.type().text()).equals(old.type().text()),
+                body.type().orElse(old.type().text()).equals(old.type().text()),
                 "the type of a receiver cannot change; remove it and add it again");
         Route route = route(old.route());
-        Duration every = everySeconds.map(Duration::ofSeconds).orElse(old.every());
+        Duration every = body.everySeconds().map(Duration::ofSeconds).orElse(old.every());
         boolean heartbeat = old.type() == Receiver.Type.HEARTBEAT;
         Fields.check(
                 !heartbeat || route.equals(Route.ALL),
@@ -64,23 +56,23 @@ record ReceiverChange(
     }
 
     private Route route(Route old) {
-        String level = severity.orElse(old.severity().text());
+        String level = body.severity().orElse(old.severity().text());
         Fields.check(
                 Problem.Severity.of(level).text().equals(level),
                 "the severity '" + level + "' is unknown; expected warning or critical");
         return new Route(
-                teams.orElse(old.teams()).stream()
+                body.teams().orElse(old.teams()).stream()
                         .map(team -> Fields.name("the team", team.replaceAll("^/|/$", "")))
                         .toList(),
-                fallback.orElse(old.fallback()),
+                body.fallback().orElse(old.fallback()),
                 Problem.Severity.of(level));
     }
 
     private Receiver.Address address(Receiver.Address old) {
         Receiver.Address next = new Receiver.Address(
-                url.orElse(old.url()).strip(),
-                token.orElse(old.token()),
-                ca.map(ReceiverChange::certificates).orElse(old.ca()));
+                body.url().orElse(old.url()).strip(),
+                body.token().orElse(old.token()),
+                body.ca().map(ReceiverUpdate::certificates).orElse(old.ca()));
         Fields.check(
                 isUrl(next.url()),
                 "the receiver's URL is missing or not valid; expected one such as https://example.com/hook");
@@ -91,7 +83,9 @@ record ReceiverChange(
                 next.token().isEmpty() || URI.create(next.url()).getUserInfo() == null,
                 "the URL has a login, so the receiver cannot have a token too");
         Fields.check(
-                old.token().isEmpty() || token.isPresent() || old.toString().equals(next.toString()),
+                old.token().isEmpty()
+                        || body.token().isPresent()
+                        || old.toString().equals(next.toString()),
                 "the stored token is for another server; give one for the new server, or an empty one");
         return next;
     }
@@ -120,10 +114,5 @@ record ReceiverChange(
         } catch (GeneralSecurityException e) {
             throw new HttpError(400, expected);
         }
-    }
-
-    @Override
-    public String toString() {
-        return "a change of a receiver";
     }
 }

@@ -1,5 +1,8 @@
 package io.slipway.overview.capacity;
 
+import io.slipway.client.Capacity.Load;
+import io.slipway.client.Capacity.Oversized;
+import io.slipway.client.Capacity.Size;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.TaskId;
@@ -11,31 +14,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * An app or pod that could do with half of its CPUs or memory.
- *
- * @param observedSeconds for how long its oldest instance has been measured
- */
-record Oversized(String id, int instances, Size cpus, Size mem, long observedSeconds) {
+/** Finds the apps and pods that could do with half of their CPUs or memory. */
+final class Rightsizing {
     private static final double MARGIN = 1.25;
     private static final double CPU_STEP = 0.05;
     private static final double MEM_STEP = 32;
 
-    /**
-     * Of one instance.
-     *
-     * @param peak the highest of all instances
-     * @param suggested the same as {@code booked} unless that is at least twice as much as it needs
-     */
-    record Size(double booked, double peak, double suggested) {
-        static Size of(double booked, double peak, double step) {
-            double needed = Load.rounded(Math.max(1, Math.ceil(peak * MARGIN / step)) * step);
-            return new Size(booked, Load.rounded(peak), 2 * needed <= booked ? needed : booked);
-        }
+    private Rightsizing() {}
 
-        double spare() {
-            return booked - suggested;
-        }
+    private static Size size(double booked, double peak, double step) {
+        double needed = Loads.rounded(Math.max(1, Math.ceil(peak * MARGIN / step)) * step);
+        return new Size(booked, Loads.rounded(peak), 2 * needed <= booked ? needed : booked);
     }
 
     /** Only instances of the present version count. Borrowers book nothing. */
@@ -73,17 +62,17 @@ record Oversized(String id, int instances, Size cpus, Size mem, long observedSec
         return Optional.of(new Oversized(
                         spec.id().toString(),
                         current.size(),
-                        Size.of(booked.amount(Resources.CPUS), cpus, CPU_STEP),
-                        Size.of(booked.amount(Resources.MEM), mem, MEM_STEP),
+                        size(booked.amount(Resources.CPUS), cpus, CPU_STEP),
+                        size(booked.amount(Resources.MEM), mem, MEM_STEP),
                         seconds))
-                .filter(app -> app.cpus.spare() > 0 || app.mem.spare() > 0);
+                .filter(app -> app.cpus().spare() > 0 || app.mem().spare() > 0);
     }
 
     /** The larger of the shares of the cluster that the suggestion would free. */
-    double gain(Load cluster) {
-        return instances
+    static double gain(Oversized app, Load cluster) {
+        return app.instances()
                 * Math.max(
-                        cpus.spare() / cluster.cpus().total(),
-                        mem.spare() / cluster.mem().total());
+                        app.cpus().spare() / cluster.cpus().total(),
+                        app.mem().spare() / cluster.mem().total());
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.alerts.http;
 
 import io.slipway.alerts.state.Silence;
+import io.slipway.client.Alerts;
 import io.slipway.http.HttpError;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.ProblemKinds;
@@ -13,41 +14,35 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The body of a request that sets a silence. */
-record SilenceRequest(
-        Optional<String> problem,
-        Optional<String> kind,
-        Optional<String> subject,
-        Optional<String> path,
-        long seconds,
-        Optional<String> reason) {
+/** Checks a request that sets a silence, and makes the silence of it. */
+record NewSilence(Alerts.SilenceRequest body) {
     private static final Duration LONGEST = Duration.ofDays(90);
     private static final int TEXT_MAX = 500;
 
     /** @param present the problems that the caller sees */
     Silence silence(String id, String by, List<Problem> present, Instant now) {
         Fields.check(
-                Stream.of(problem, kind, subject, path)
+                Stream.of(body.problem(), body.kind(), body.subject(), body.path())
                         .flatMap(Optional::stream)
                         .anyMatch(text -> !text.isBlank()),
                 "name a problem, a kind, a subject or a path; the path / silences everything");
         Fields.check(
-                seconds > 0 && seconds <= LONGEST.toSeconds(),
-                "the silence would last " + seconds + " s; expected 1 s to " + LONGEST.toDays() + " days");
+                body.seconds() > 0 && body.seconds() <= LONGEST.toSeconds(),
+                "the silence would last " + body.seconds() + " s; expected 1 s to " + LONGEST.toDays() + " days");
         return new Silence(
                 Fields.name("the id", id),
-                line("problem", problem),
-                line("kind", kind),
-                line("subject", subject),
+                line("problem", body.problem()),
+                line("kind", body.kind()),
+                line("subject", body.subject()),
                 scope(present),
-                now.plusSeconds(seconds).truncatedTo(ChronoUnit.MILLIS),
+                now.plusSeconds(body.seconds()).truncatedTo(ChronoUnit.MILLIS),
                 by,
-                line("reason", reason));
+                line("reason", body.reason()));
     }
 
     /** @param present all problems, because a node of a later release may report another kind */
     void checkKind(List<Problem> present) {
-        String given = line("kind", kind);
+        String given = line("kind", body.kind());
         if (!given.isEmpty()
                 && !ProblemKinds.ALL.contains(given)
                 && present.stream().noneMatch(one -> one.kind().equals(given))) {
@@ -60,11 +55,13 @@ record SilenceRequest(
 
     /** The path decides who may set and see the silence. One for a single problem gets the path of that. */
     private String scope(List<Problem> present) {
-        String given = line("path", path);
-        WrittenId.emptyPart(given).filter(any -> !line("path", path).isEmpty()).ifPresent(why -> {
-            throw new HttpError(400, "the path " + why);
-        });
-        String id = line("problem", problem);
+        String given = line("path", body.path());
+        WrittenId.emptyPart(given)
+                .filter(any -> !line("path", body.path()).isEmpty())
+                .ifPresent(why -> {
+                    throw new HttpError(400, "the path " + why);
+                });
+        String id = line("problem", body.problem());
         if (given.isEmpty() && !id.isEmpty()) {
             given = present.stream()
                     .filter(one -> one.id().equals(id))

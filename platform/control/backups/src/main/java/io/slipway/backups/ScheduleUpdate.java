@@ -4,37 +4,23 @@ import io.slipway.backups.file.BackupException;
 import io.slipway.backups.file.SealingKey;
 import io.slipway.backups.store.BackupLocation;
 import io.slipway.backups.store.Retention;
+import io.slipway.client.Backups;
 import io.slipway.jobs.schedule.CronExpression;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * The body of a request that sets the schedule. What it leaves out stays as it is.
- *
- * @param key the public half, in hexadecimal
- * @param readBack a duration such as {@code 7d}, or {@code never}
- */
-record ScheduleChange(
-        Optional<String> to,
-        Optional<String> key,
-        Optional<String> cron,
-        Optional<String> zone,
-        Optional<Integer> keep,
-        Optional<Integer> keepDays,
-        Optional<String> s3Endpoint,
-        Optional<String> s3Region,
-        Optional<String> s3Credentials,
-        Optional<String> s3Ca,
-        Optional<String> readBack) {
+/** Checks and applies a request that sets the schedule. */
+record ScheduleUpdate(Backups.ScheduleChange body) {
     private static final Retention DEFAULT_RETENTION = new Retention(24, 14);
     private static final BackupLocation NOWHERE = new BackupLocation("", "", "", "", "");
 
     /** @throws BackupException if the result is incomplete or wrong */
     BackupSchedule applyTo(Optional<BackupSchedule> old, Instant now) {
-        if (old.isEmpty() && (to.isEmpty() || key.isEmpty())) {
+        if (old.isEmpty() && (body.to().isEmpty() || body.key().isEmpty())) {
             throw new BackupException("there is no schedule yet; the first one needs --to and --key-file");
         }
-        cron.filter(text -> !text.equals(old.map(BackupSchedule::cron).orElse("")))
+        body.cron()
+                .filter(text -> !text.equals(old.map(BackupSchedule::cron).orElse("")))
                 .flatMap(CronExpression::withSeconds)
                 .ifPresent(readings -> {
                     throw new BackupException("--cron " + readings);
@@ -42,11 +28,16 @@ record ScheduleChange(
         Retention retention = old.map(BackupSchedule::retention).orElse(DEFAULT_RETENTION);
         BackupSchedule schedule = new BackupSchedule(
                 location(old.map(BackupSchedule::location).orElse(NOWHERE)),
-                key.map(SealingKey::new).or(() -> old.map(BackupSchedule::key)).orElseThrow(),
-                cron.or(() -> old.map(BackupSchedule::cron)).orElse("0 * * * *"),
-                zone.or(() -> old.map(BackupSchedule::zone)).orElse("UTC"),
-                new Retention(keep.orElse(retention.newest()), keepDays.orElse(retention.days())),
-                readBack.map(ScheduleChange::period)
+                body.key()
+                        .map(SealingKey::new)
+                        .or(() -> old.map(BackupSchedule::key))
+                        .orElseThrow(),
+                body.cron().or(() -> old.map(BackupSchedule::cron)).orElse("0 * * * *"),
+                body.zone().or(() -> old.map(BackupSchedule::zone)).orElse("UTC"),
+                new Retention(
+                        body.keep().orElse(retention.newest()), body.keepDays().orElse(retention.days())),
+                body.readBack()
+                        .map(ScheduleUpdate::period)
                         .or(() -> old.isEmpty() ? Optional.of("7d") : old.flatMap(BackupSchedule::readBack))
                         .filter(text -> !text.equals(BackupSchedule.NEVER)));
         if (schedule.next(now).isEmpty()) {
@@ -64,21 +55,16 @@ record ScheduleChange(
     }
 
     private BackupLocation location(BackupLocation old) {
-        String address = to.orElse(old.address());
+        String address = body.to().orElse(old.address());
         // Key and trust belong to one service.
-        boolean sameService =
-                !address.startsWith("/") && s3Endpoint.orElse(old.endpoint()).equals(old.endpoint());
+        boolean sameService = !address.startsWith("/")
+                && body.s3Endpoint().orElse(old.endpoint()).equals(old.endpoint());
         BackupLocation kept = sameService ? old : NOWHERE;
         return BackupLocation.of(
                 address,
-                s3Endpoint.orElse(kept.endpoint()),
-                s3Region.orElse(kept.region()),
-                s3Credentials.orElse(kept.credentials()),
-                s3Ca.orElse(kept.authorities()));
-    }
-
-    @Override
-    public String toString() {
-        return "a change of the backup schedule";
+                body.s3Endpoint().orElse(kept.endpoint()),
+                body.s3Region().orElse(kept.region()),
+                body.s3Credentials().orElse(kept.credentials()),
+                body.s3Ca().orElse(kept.authorities()));
     }
 }
