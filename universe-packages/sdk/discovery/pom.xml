@@ -53,6 +53,10 @@
             <artifactId>jackson-core</artifactId>
         </dependency>
         <dependency>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-annotations</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-testing</artifactId>
             <scope>test</scope>

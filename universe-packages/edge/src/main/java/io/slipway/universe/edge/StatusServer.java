@@ -1,6 +1,7 @@
 package io.slipway.universe.edge;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.slipway.client.EdgeStatus;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.web.ServiceLogin;
 import io.slipway.universe.discovery.health.HealthServer;
@@ -37,7 +38,8 @@ final class StatusServer {
         HealthServer server = HealthServer.start(
                 Environment.get("HOST", "127.0.0.1"), Integer.parseInt(Environment.get("PORT0", "0")), this::unhealthy);
         server.serve("/ready", this::serveReadiness);
-        server.serve("/status", exchange -> serve(exchange, any -> status().toString()));
+        server.serve(
+                "/status", exchange -> serve(exchange, any -> status().json().toString()));
         extras.floating()
                 .ifPresent(address -> server.serve(FloatingAddress.PATH, exchange -> serve(exchange, address::answer)));
         return server;
@@ -85,18 +87,14 @@ final class StatusServer {
         }
     }
 
-    private Json status() throws IOException {
-        Json floating = extras.floating()
-                .map(address -> Json.object()
-                        .with("addresses", Json.texts(address.addresses()))
-                        .with("holder", address.holder().orElse(""))
-                        .with("rivals", Json.texts(address.rivals())))
-                .orElse(Json.MISSING);
+    private EdgeStatus status() throws IOException {
         return StatusPage.of(
-                        Environment.get("HOST", ""),
-                        edge.state().with(reports.problems()),
-                        edge.state().serves() ? haproxy.statistics() : List.of())
-                .with("faults", TrafficReports.faults(edge))
-                .with("floating", floating);
+                Environment.get("HOST", ""),
+                edge.state().with(reports.problems()),
+                edge.state().serves() ? haproxy.statistics() : List.of(),
+                TrafficReports.faults(edge),
+                extras.floating()
+                        .map(address -> new EdgeStatus.Floating(
+                                address.addresses(), address.holder().orElse(""), address.rivals())));
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge;
 
+import io.slipway.client.EdgeStatus;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -59,7 +60,7 @@ final class TrafficReports {
                         Json.array(edge.refused().stream()
                                 .map(TrafficReports::json)
                                 .toList()))
-                .with("faults", faults(edge))
+                .with("faults", Json.records(faults(edge)))
                 .with(
                         "tasks",
                         Json.array(wanted.stream()
@@ -83,16 +84,16 @@ final class TrafficReports {
     }
 
     /** As the leader and the status page have them. */
-    static Json faults(Edge edge) {
-        return Json.array(edge.faults().entrySet().stream()
-                .map(fault -> Json.object()
-                        .with("app", fault.getValue().app())
-                        .with("reason", fault.getKey())
-                        .with("critical", CRITICAL.contains(fault.getValue().code()))
-                        .with("code", fault.getValue().code().text())
-                        .with("service", fault.getValue().service())
-                        .with("claim", fault.getValue().claim()))
-                .toList());
+    static List<EdgeStatus.Fault> faults(Edge edge) {
+        return edge.faults().entrySet().stream()
+                .map(fault -> new EdgeStatus.Fault(
+                        fault.getValue().app(),
+                        fault.getKey(),
+                        Optional.of(CRITICAL.contains(fault.getValue().code())),
+                        Optional.of(fault.getValue().code().text()),
+                        Optional.of(fault.getValue().service()),
+                        Optional.of(fault.getValue().claim())))
+                .toList();
     }
 
     private static Json json(Edge.Answered route) {

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -147,7 +148,8 @@ abstract class EdgeFixture {
     }
 
     Json status() throws IOException {
-        return StatusPage.of("here", edge.state(), haproxy.statistics())
+        return StatusPage.of("here", edge.state(), haproxy.statistics(), List.of(), Optional.empty())
+                .json()
                 .get("routes")
                 .items()
                 .get(0);

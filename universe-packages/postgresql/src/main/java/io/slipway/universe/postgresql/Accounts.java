@@ -1,5 +1,6 @@
 package io.slipway.universe.postgresql;
 
+import io.slipway.client.ServiceUser;
 import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -46,23 +47,21 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
     /** @param secret empty for one that was created with SQL */
     record User(String name, boolean superuser, String secret, List<String> owns, List<String> roles) {
         /** In the form of Kafka's users, so that the same commands show them. */
-        Json json() {
-            return Json.object()
-                    .with("name", name)
-                    .with("secret", secret)
-                    .with(
-                            "authorization",
-                            Json.object()
-                                    .with("superUser", superuser)
-                                    .with("read", databases("_read"))
-                                    .with("write", databases("_write")));
+        ServiceUser response() {
+            return new ServiceUser(
+                    name,
+                    Optional.of(secret),
+                    Optional.empty(),
+                    new ServiceUser.Authorization(
+                            superuser, databases("_read"), databases("_write"), Optional.empty(), Optional.empty()),
+                    Optional.empty());
         }
 
-        private Json databases(String suffix) {
+        private List<String> databases(String suffix) {
             Stream<String> granted = roles.stream()
                     .filter(role -> role.endsWith(suffix))
                     .map(role -> role.substring(0, role.length() - suffix.length()));
-            return Json.texts(Stream.concat(owns.stream(), granted).distinct().toList());
+            return Stream.concat(owns.stream(), granted).distinct().toList();
         }
     }
 
@@ -129,9 +128,7 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
         Json variables = Json.object()
                 .with("PGHOST", address.substring(0, colon))
                 .with("PGPORT", address.substring(colon + 1))
-                .with(
-                        "PGDATABASE",
-                        user.databases("_read").texts().stream().findFirst().orElse("postgres"))
+                .with("PGDATABASE", user.databases("_read").stream().findFirst().orElse("postgres"))
                 .with("PGUSER", name);
         return Json.object()
                 .with("secret", user.secret.isEmpty() ? secrets.pathOf(name) : user.secret)

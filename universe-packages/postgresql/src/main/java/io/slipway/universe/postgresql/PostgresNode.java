@@ -1,5 +1,6 @@
 package io.slipway.universe.postgresql;
 
+import io.slipway.client.ServiceUser;
 import io.slipway.client.SlipwayClient;
 import io.slipway.runtime.jdk.LaunchMechanism;
 import io.slipway.runtime.time.Clock;
@@ -223,8 +224,11 @@ public final class PostgresNode {
                 "show-client",
                 (values, progress) -> accounts.client(role.fresh(), values).toString(),
                 "show-users",
-                (values, progress) -> Reports.list(
-                        "users", accounts.users(role.fresh()).stream().map(Accounts.User::json)),
+                (values, progress) -> new ServiceUser.Listing(accounts.users(role.fresh()).stream()
+                                .map(Accounts.User::response)
+                                .toList())
+                        .json()
+                        .toString(),
                 "show-backups",
                 (values, progress) -> Reports.list(
                         "backups",

@@ -2,7 +2,7 @@ package io.slipway.universe.kafka.operation;
 
 import static io.slipway.universe.kafka.operation.KafkaAdmin.get;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.Kafka;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,19 +37,18 @@ final class GroupReset {
         Map<TopicPartition, Long> atTime = to.matches("time\\.[0-9]{1,18}")
                 ? ConsumerLag.offsets(admin, partitions, OffsetSpec.forTimestamp(number(to)))
                 : Map.of();
-        List<Json> moves = new ArrayList<>();
+        List<Kafka.Move> moves = new ArrayList<>();
         for (Position position : positions) {
             long target = target(position, to, atTime.getOrDefault(position.partition(), -1L));
-            moves.add(position.json()
-                    .with("newOffset", target)
-                    .with("skipped", Math.max(0, target - position.next()))
-                    .with("repeated", Math.max(0, position.next() - target)));
+            moves.add(new Kafka.Move(
+                    position.response(),
+                    target,
+                    Math.max(0, target - position.next()),
+                    Math.max(0, position.next() - target)));
         }
-        return Json.object()
-                .with("name", group.name())
-                .with("topic", topic)
-                .with("members", group.description().members().size())
-                .with("partitions", Json.array(moves))
+        return new Kafka.ResetPlan(
+                        group.name(), topic, group.description().members().size(), moves)
+                .json()
                 .toString();
     }
 

@@ -1,6 +1,6 @@
 package io.slipway.universe.kafka.operation;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.Kafka;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -53,16 +53,11 @@ record Position(TopicPartition partition, long start, long end, OptionalLong com
         return Math.max(start, Math.min(end, offset));
     }
 
-    Json range() {
-        return Json.object()
-                .with("topic", partition.topic())
-                .with("partition", partition.partition())
-                .with("start", start)
-                .with("end", end);
+    Kafka.Range range() {
+        return new Kafka.Range(partition.topic(), partition.partition(), start, end);
     }
 
-    Json json() {
-        return range().with("offset", committed.isPresent() ? Json.of(committed.getAsLong()) : Json.NULL)
-                .with("lag", lag());
+    Kafka.Position response() {
+        return new Kafka.Position(range(), committed.stream().boxed().findFirst(), lag());
     }
 }

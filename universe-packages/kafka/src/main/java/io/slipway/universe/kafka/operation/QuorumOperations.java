@@ -2,7 +2,7 @@ package io.slipway.universe.kafka.operation;
 
 import static io.slipway.universe.kafka.operation.KafkaAdmin.get;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.Kafka;
 import io.slipway.universe.kafka.operation.QuorumView.Member;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,27 +75,21 @@ final class QuorumOperations {
     static String show(Admin admin) throws InterruptedException {
         QuorumView quorum = QuorumView.read(admin);
         Set<Integer> voters = quorum.voters().stream().map(Member::id).collect(Collectors.toSet());
-        List<Json> controllers = new ArrayList<>();
+        List<Kafka.Controller> controllers = new ArrayList<>();
         quorum.voters()
-                .forEach(voter -> controllers.add(json(voter, voter.id() == quorum.leader() ? "leader" : "voter")));
+                .forEach(voter ->
+                        controllers.add(controller(voter, voter.id() == quorum.leader() ? "leader" : "voter")));
         quorum.observers().stream()
                 // A membership with a lost disk is listed for some minutes after it was replaced.
                 .filter(observer -> !voters.contains(observer.id()))
-                .forEach(observer -> controllers.add(json(observer, "observer")));
-        return Json.object()
-                .with("quorum", quorum.dynamic() ? "dynamic" : "static")
-                .with("leader", quorum.leader())
-                .with("controllers", Json.array(controllers))
+                .forEach(observer -> controllers.add(controller(observer, "observer")));
+        return new Kafka.Quorum(quorum.dynamic() ? "dynamic" : "static", quorum.leader(), controllers)
+                .json()
                 .toString();
     }
 
-    private static Json json(Member member, String role) {
-        return Json.object()
-                .with("id", member.id())
-                .with("role", role)
-                .with("recordsBehind", member.behind())
-                .with("lagMs", member.lagMs())
-                .with("directory", member.directory())
-                .with("address", member.address());
+    private static Kafka.Controller controller(Member member, String role) {
+        return new Kafka.Controller(
+                member.id(), role, member.behind(), member.lagMs(), member.directory(), member.address());
     }
 }

@@ -2,10 +2,12 @@ package io.slipway.universe.kafka.operation;
 
 import static io.slipway.universe.kafka.operation.KafkaAdmin.get;
 
+import io.slipway.client.Kafka;
 import io.slipway.client.json.Json;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,28 +42,34 @@ final class TopicReports {
         Map<String, TopicDescription> topics =
                 new TreeMap<>(get(admin.describeTopics(names).allTopicNames()));
         Map<String, Long> bytes = bytes(admin);
-        List<Json> list = new ArrayList<>();
+        List<Kafka.Topic> list = new ArrayList<>();
         Map<ConfigResource, Config> configs = get(
                 admin.describeConfigs(names.stream().map(TopicReports::resource).toList())
                         .all());
         for (TopicDescription topic : topics.values()) {
-            list.add(summary(topic, bytes).with("config", own(configs, topic.name())));
+            list.add(topic(topic, bytes, own(configs, topic.name()), List.of()));
         }
-        return Json.object().with("topics", Json.array(list)).toString();
+        return new Kafka.Topics(list).json().toString();
     }
 
-    private static Json summary(TopicDescription topic, Map<String, Long> bytes) {
+    private static Kafka.Topic topic(
+            TopicDescription topic,
+            Map<String, Long> bytes,
+            Map<String, String> config,
+            List<Kafka.Partition> partitions) {
         long behind = topic.partitions().stream()
                 .filter(partition ->
                         partition.isr().size() < partition.replicas().size())
                 .count();
-        return Json.object()
-                .with("name", topic.name())
-                .with("internal", topic.isInternal())
-                .with("partitions", topic.partitions().size())
-                .with("replicas", topic.partitions().get(0).replicas().size())
-                .with("notInSync", behind)
-                .with("bytes", bytes.getOrDefault(topic.name(), 0L));
+        return new Kafka.Topic(
+                topic.name(),
+                topic.isInternal(),
+                topic.partitions().size(),
+                topic.partitions().get(0).replicas().size(),
+                behind,
+                bytes.getOrDefault(topic.name(), 0L),
+                config,
+                partitions);
     }
 
     /** The size of all replicas of each topic. */
@@ -87,22 +95,16 @@ final class TopicReports {
         }
         TopicDescription topic = Objects.requireNonNull(
                 get(admin.describeTopics(List.of(name)).allTopicNames()).get(name));
-        List<Json> partitions = new ArrayList<>();
-        topic.partitions()
-                .forEach(partition -> partitions.add(Json.object()
-                        .with("partition", partition.partition())
-                        .with(
-                                "leader",
-                                partition.leader() == null
-                                        ? -1
-                                        : partition.leader().id())
-                        .with("replicas", ids(partition.replicas()))
-                        .with("inSync", ids(partition.isr()))));
-        Json config = own(get(admin.describeConfigs(List.of(resource(name))).all()), name);
-        return summary(topic, bytes(admin))
-                .with("config", config)
-                .with("partitionList", Json.array(partitions))
-                .toString();
+        List<Kafka.Partition> partitions = topic.partitions().stream()
+                .map(one -> new Kafka.Partition(
+                        one.partition(),
+                        one.leader() == null ? -1 : one.leader().id(),
+                        ids(one.replicas()),
+                        ids(one.isr())))
+                .toList();
+        Map<String, String> config =
+                own(get(admin.describeConfigs(List.of(resource(name))).all()), name);
+        return topic(topic, bytes(admin), config, partitions).json().toString();
     }
 
     private static ConfigResource resource(String topic) {
@@ -110,19 +112,19 @@ final class TopicReports {
     }
 
     /** The settings of a topic that are not the broker's. */
-    private static Json own(Map<ConfigResource, Config> configs, String topic) {
-        Json config = Json.object();
+    private static Map<String, String> own(Map<ConfigResource, Config> configs, String topic) {
+        Map<String, String> config = new LinkedHashMap<>();
         for (ConfigEntry entry :
                 Objects.requireNonNull(configs.get(resource(topic))).entries()) {
             if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG && !entry.isSensitive()) {
-                config = config.with(entry.name(), entry.value());
+                config.put(entry.name(), entry.value());
             }
         }
         return config;
     }
 
-    private static Json ids(List<Node> nodes) {
-        return Json.array(nodes.stream().map(node -> Json.of(node.id())).toList());
+    private static List<Integer> ids(List<Node> nodes) {
+        return nodes.stream().map(Node::id).toList();
     }
 
     /** The answer to {@code GET /v1/topics} of the Kafka of DC/OS. */
@@ -161,7 +163,11 @@ final class TopicReports {
                                                 one.leader() == null
                                                         ? -1
                                                         : one.leader().id())
-                                        .with("isr", ids(one.isr()))))
+                                        .with(
+                                                "isr",
+                                                Json.array(one.isr().stream()
+                                                        .map(node -> Json.of(node.id()))
+                                                        .toList()))))
                 .toList();
         return Json.object().with("partitions", Json.array(partitions)).toString();
     }

@@ -2,13 +2,14 @@ package io.slipway.universe.kafka.operation;
 
 import static io.slipway.universe.kafka.operation.KafkaAdmin.get;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.ServiceUser;
 import io.slipway.universe.kafka.access.Security;
 import io.slipway.universe.kafka.access.UserAccess;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclBinding;
@@ -25,7 +26,7 @@ final class UserReports {
                 get(admin.describeAcls(AclBindingFilter.ANY).values());
         Map<ClientQuotaEntity, Map<String, Double>> quotas =
                 get(admin.describeClientQuotas(ClientQuotaFilter.all()).entities());
-        List<Json> users = new ArrayList<>();
+        List<ServiceUser> users = new ArrayList<>();
         for (String name : new TreeSet<>(UserOperations.names(admin))) {
             List<AclBinding> own = rules.stream()
                     .filter(rule -> rule.entry().principal().equals("User:" + name))
@@ -36,24 +37,20 @@ final class UserReports {
                     .count();
             Map<String, Double> limits =
                     quotas.getOrDefault(new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, name)), Map.of());
-            users.add(Json.object()
-                    .with("name", name)
-                    .with("authentication", Json.object().with("type", "scram-sha-512"))
-                    .with(
-                            "authorization",
-                            Json.object()
-                                    .with("superUser", name.equals(Security.ADMIN))
-                                    .with("read", Json.texts(access.read()))
-                                    .with("write", Json.texts(access.write()))
-                                    .with("groups", Json.texts(access.groups()))
-                                    .with("otherRules", others))
-                    .with(
-                            "quotas",
-                            Json.object()
-                                    .with("producerByteRate", rate(limits, UserOperations.PRODUCER_RATE))
-                                    .with("consumerByteRate", rate(limits, UserOperations.CONSUMER_RATE))));
+            users.add(new ServiceUser(
+                    name,
+                    Optional.empty(),
+                    Optional.of(new ServiceUser.Authentication("scram-sha-512")),
+                    new ServiceUser.Authorization(
+                            name.equals(Security.ADMIN),
+                            access.read(),
+                            access.write(),
+                            Optional.of(access.groups()),
+                            Optional.of(others)),
+                    Optional.of(new ServiceUser.Rates(
+                            rate(limits, UserOperations.PRODUCER_RATE), rate(limits, UserOperations.CONSUMER_RATE)))));
         }
-        return Json.object().with("users", Json.array(users)).toString();
+        return new ServiceUser.Listing(users).json().toString();
     }
 
     /** 0: no limit. */

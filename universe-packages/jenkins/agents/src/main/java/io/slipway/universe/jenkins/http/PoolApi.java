@@ -66,8 +66,8 @@ public final class PoolApi {
 
     private CompletionStage<HttpResponse> status() {
         return pool.status()
-                .thenApply(snapshot ->
-                        HttpResponse.json(200, StatusJson.of(snapshot).toPrettyString() + "\n"));
+                .thenApply(snapshot -> HttpResponse.json(
+                        200, PoolResponses.status(snapshot).json().pretty() + "\n"));
     }
 
     private CompletionStage<HttpResponse> limit(HttpRequest request, PathParameters parameters) {
@@ -95,8 +95,7 @@ public final class PoolApi {
         String name = parameters.get("name");
         return pool.limit(name, number(body, "minimum"), number(body, "maximum"))
                 .thenApply(changed -> changed.<HttpResponse>map(template -> HttpResponse.json(
-                                200,
-                                StatusJson.template(template, Json.object()).toPrettyString() + "\n"))
+                                200, PoolResponses.template(template).json().pretty() + "\n"))
                         .orElseGet(() -> HttpResponse.message(404, "there is no template '" + name + "'")))
                 .exceptionally(e -> HttpResponse.message(400, reason(e)));
     }

@@ -1,9 +1,7 @@
 package io.slipway.universe.spark.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.json.Json;
+import io.slipway.client.Spark;
 import io.slipway.universe.spark.application.ApplicationSpec;
 import io.slipway.universe.spark.application.ApplicationView;
 import io.slipway.universe.spark.application.Claim;
@@ -16,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Applications as JSON. Their variables and Java options are never shown: they may contain passwords. */
@@ -100,45 +99,39 @@ final class ApplicationJson {
     }
 
     /** @param history whether there is a history server */
-    static ObjectNode of(ApplicationView view, boolean history) {
+    static Spark.Application of(ApplicationView view, boolean history) {
         ApplicationSpec spec = view.spec();
-        ObjectNode json = Json.object();
-        json.put("id", spec.id());
-        json.put("name", spec.name());
-        json.put("user", spec.user());
-        json.put("submission", spec.submission().isEmpty() ? null : spec.submission());
-        json.put("version", view.version());
-        json.put("started", Instant.ofEpochMilli(view.startedMs()).toString());
-        json.put(
-                "ended",
-                view.ended().isEmpty()
-                        ? null
-                        : Instant.ofEpochMilli(view.endedMs()).toString());
-        json.put("reason", view.ended().isEmpty() ? view.waiting() : view.ended());
-        json.put("ui", ui(view, history));
-        json.put("priority", view.sharing().priority());
-        json.put("revocable", view.sharing().revocable());
-        json.put("allowedCores", view.allowedCores());
-        json.put("wanted", view.wanted().stream().mapToInt(Wanted::count).sum());
-        ArrayNode executors = json.putArray("executors");
-        view.executors().forEach(executor -> executors.add(executor(executor)));
-        return json;
+        boolean ended = !view.ended().isEmpty();
+        return new Spark.Application(
+                spec.id(),
+                spec.name(),
+                spec.user(),
+                Optional.of(spec.submission()).filter(id -> !id.isEmpty()),
+                view.version(),
+                Instant.ofEpochMilli(view.startedMs()),
+                ended ? Optional.of(Instant.ofEpochMilli(view.endedMs())) : Optional.empty(),
+                ended ? view.ended() : view.waiting(),
+                Optional.ofNullable(ui(view, history)),
+                Optional.ofNullable(view.sharing().priority()),
+                view.sharing().revocable(),
+                view.allowedCores(),
+                view.wanted().stream().mapToInt(Wanted::count).sum(),
+                view.executors().stream().map(ApplicationJson::executor).toList());
     }
 
-    private static ObjectNode executor(Executor executor) {
-        ObjectNode json = Json.object();
-        json.put("id", executor.id());
-        json.put("profile", executor.profile().id());
-        json.put("cores", executor.profile().cores());
-        json.put("memoryMb", executor.profile().memoryMb());
-        json.put("state", executor.state().name().toLowerCase(Locale.ROOT));
-        json.put("released", executor.released());
-        json.put("preempted", executor.preempted());
-        json.put("host", executor.host());
-        json.put("agent", executor.agent());
-        json.put("since", Instant.ofEpochMilli(executor.sinceMs()).toString());
-        json.put("exitCode", executor.exitCode());
-        json.put("message", executor.message());
-        return json;
+    private static Spark.Executor executor(Executor one) {
+        return new Spark.Executor(
+                one.id(),
+                one.profile().id(),
+                one.profile().cores(),
+                one.profile().memoryMb(),
+                one.state().name().toLowerCase(Locale.ROOT),
+                one.released(),
+                one.preempted(),
+                one.host(),
+                one.agent(),
+                Instant.ofEpochMilli(one.sinceMs()),
+                Optional.ofNullable(one.exitCode()),
+                one.message());
     }
 }

@@ -40,7 +40,9 @@ final class ApplicationRoutes {
 
     private CompletionStage<HttpResponse> list() {
         return spark.applications()
-                .thenApply(all -> Replies.json(Json.array(all, view -> ApplicationJson.of(view, history))));
+                .thenApply(all -> Replies.json(all.stream()
+                        .map(view -> ApplicationJson.of(view, history))
+                        .toList()));
     }
 
     private CompletionStage<HttpResponse> watch(HttpRequest request, PathParameters parameters) {

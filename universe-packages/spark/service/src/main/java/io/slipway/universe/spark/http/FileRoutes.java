@@ -1,5 +1,6 @@
 package io.slipway.universe.spark.http;
 
+import io.slipway.client.Spark;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -37,10 +38,8 @@ final class FileRoutes {
     private CompletionStage<HttpResponse> state(HttpRequest request, PathParameters parameters) {
         String hash = hash(parameters);
         boolean complete = uploads.find(hash).isPresent();
-        return Replies.done(Replies.json(Json.object()
-                .put("complete", complete)
-                .put("received", complete ? 0 : uploads.received(hash))
-                .put("address", address + "/v1/files/" + hash + "/")));
+        return Replies.done(Replies.json(new Spark.Upload(
+                complete, complete ? 0 : uploads.received(hash), address + "/v1/files/" + hash + "/")));
     }
 
     private static String hash(PathParameters parameters) {

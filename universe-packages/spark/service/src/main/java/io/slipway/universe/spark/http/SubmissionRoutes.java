@@ -2,6 +2,7 @@ package io.slipway.universe.spark.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.Spark;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.PathParameters;
@@ -14,6 +15,7 @@ import io.slipway.universe.spark.task.SubmissionRules;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -47,22 +49,23 @@ final class SubmissionRoutes {
     }
 
     private CompletionStage<HttpResponse> list() {
-        return spark.drivers().thenApply(all -> Replies.json(Json.array(all, SubmissionRoutes::json)));
+        return spark.drivers()
+                .thenApply(all -> Replies.json(
+                        all.stream().map(SubmissionRoutes::response).toList()));
     }
 
-    static ObjectNode json(Driver driver) {
-        ObjectNode json = Json.object();
-        json.put("id", driver.id());
-        json.put("name", driver.submission().name());
-        json.put("mainClass", driver.submission().mainClass());
-        json.put("state", driver.state().name().toLowerCase(Locale.ROOT));
-        json.put("message", driver.message());
-        json.put("submitted", Instant.ofEpochMilli(driver.submittedMs()).toString());
-        json.put("since", Instant.ofEpochMilli(driver.sinceMs()).toString());
-        json.put("attempt", driver.attempt());
-        json.put("host", driver.host().isEmpty() ? null : driver.host());
-        json.put("exitCode", driver.exitCode());
-        return json;
+    private static Spark.Driver response(Driver driver) {
+        return new Spark.Driver(
+                driver.id(),
+                driver.submission().name(),
+                driver.submission().mainClass(),
+                driver.state().name().toLowerCase(Locale.ROOT),
+                driver.message(),
+                Instant.ofEpochMilli(driver.submittedMs()),
+                Instant.ofEpochMilli(driver.sinceMs()),
+                driver.attempt(),
+                Optional.of(driver.host()).filter(host -> !host.isEmpty()),
+                Optional.ofNullable(driver.exitCode()));
     }
 
     private CompletionStage<HttpResponse> create(HttpRequest request) {
