@@ -15,7 +15,7 @@
         <slipway.layout>${project.build.directory}/slipway</slipway.layout>
         <!-- All that a command of the client loads: a short class path halves its start. And slipway-replication, which has
              to come before ratis-common: see its package org.apache.ratis.util. -->
-        <slipway.client.jars>slipway-node,slipway-cli,slipway-deploy,slipway-definitions,slipway-client,slipway-backups,slipway-cosmos-api,slipway-marathon-api,slipway-http,slipway-runtime,slipway-yaml,slipway-compose,snakeyaml,picocli,java-diff-utils,jackson-core,jackson-annotations,slipway-replication</slipway.client.jars>
+        <slipway.client.jars>slipway-node,slipway-cli,slipway-deploy,slipway-definitions,slipway-client,slipway-backups,slipway-cosmos-api,slipway-marathon-api,slipway-http,slipway-runtime,slipway-yaml,slipway-compose,snakeyaml,picocli,java-diff-utils,jackson-core,jackson-annotations,commons-io,slipway-replication</slipway.client.jars>
         <!-- All that the installer alone loads; what it shares with the platform lies in lib. -->
         <slipway.installer.jars>slipway-installer,jackson-dataformat-yaml,sshd-core,sshd-common,jcl-over-slf4j,bcprov-jdk18on,bcutil-jdk18on,bcpkix-jdk18on</slipway.installer.jars>
     </properties>

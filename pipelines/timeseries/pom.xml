@@ -143,6 +143,12 @@
             </exclusions>
         </dependency>
         <dependency>
+            <!-- TextReader needs it. -->
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
             <groupId>io.opentelemetry</groupId>
             <artifactId>opentelemetry-sdk-metrics</artifactId>
             <version>${opentelemetry.version}</version>

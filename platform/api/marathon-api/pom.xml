@@ -34,6 +34,12 @@
             <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
+            <!-- TextReader needs it where a server reads requests. -->
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-testing</artifactId>
             <scope>test</scope>

@@ -27,6 +27,12 @@
             <artifactId>jspecify</artifactId>
         </dependency>
         <dependency>
+            <!-- TextReader needs it. -->
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-testing</artifactId>
             <scope>test</scope>

@@ -24,6 +24,12 @@
             <artifactId>snakeyaml</artifactId>
         </dependency>
         <dependency>
+            <!-- TextReader needs it. -->
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-testing</artifactId>
             <scope>test</scope>

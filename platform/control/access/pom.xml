@@ -71,6 +71,12 @@
             <artifactId>slf4j-api</artifactId>
         </dependency>
         <dependency>
+            <!-- TextReader needs it. -->
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-scheduler</artifactId>
             <scope>test</scope>

@@ -63,6 +63,11 @@
             <artifactId>slipway-marathon-api</artifactId>
         </dependency>
         <dependency>
+            <!-- TextReader needs it. -->
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-testing</artifactId>
             <scope>test</scope>

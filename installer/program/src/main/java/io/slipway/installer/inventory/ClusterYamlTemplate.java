@@ -1,6 +1,5 @@
 package io.slipway.installer.inventory;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** Creates the text of a new {@code cluster.yaml}. Pure. */
@@ -87,7 +86,7 @@ public final class ClusterYamlTemplate {
     public static String withFolder(String text, String folder) {
         String changed = text;
         for (Key key : List.of(Key.DOCKER, Key.DNS, Key.HAPROXY, Key.FOLDER)) {
-            if (!Yaml.parse(changed, new ArrayList<>()).fields().containsKey(key.text())) {
+            if (!InventoryYaml.keys(changed).containsKey(key.text())) {
                 changed = YamlText.replaced(changed, key, " " + (key == Key.FOLDER ? YamlText.word(folder) : "true"))
                         .replaceFirst("(?m)^# " + key.text() + ": .*\n", "");
             }

@@ -1,5 +1,6 @@
 package io.slipway.installer.inventory;
 
+import io.slipway.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -38,7 +39,7 @@ public record Form(String clusterName, List<Host> hosts, String sshUser, int ssh
      */
     public static Optional<Form> of(String text) {
         List<Problem> problems = new ArrayList<>();
-        Yaml.Fields root = Yaml.parse(text, problems);
+        Map<String, Yaml> root = InventoryYaml.keys(text, problems);
         if (!problems.isEmpty()) {
             return Optional.empty();
         }
@@ -57,26 +58,25 @@ public record Form(String clusterName, List<Host> hosts, String sshUser, int ssh
     }
 
     /** The hosts of a file, which may have other errors. */
-    static HostLists lists(Yaml.Fields root) {
+    static HostLists lists(Map<String, Yaml> root) {
         HostLists lists = new HostLists(new ArrayList<>());
         Map<Key, Role> roles = new LinkedHashMap<>();
         roles.put(Key.MASTERS, Role.MASTER);
         roles.put(Key.AGENTS, Role.AGENT);
         roles.put(Key.PUBLIC_AGENTS, Role.PUBLIC_AGENT);
-        roles.forEach((key, role) -> field(root, key).ifPresent(field -> lists.add(key.text(), role, field.value())));
+        roles.forEach((key, role) -> field(root, key).ifPresent(field -> lists.add(key.text(), role, field)));
         return lists;
     }
 
-    private static Optional<Yaml.Field> field(Yaml.Fields root, Key key) {
-        return Optional.ofNullable(root.fields().get(key.text()))
-                .or(() -> Optional.ofNullable(root.fields().get(key.dcos())));
+    private static Optional<Yaml> field(Map<String, Yaml> root, Key key) {
+        return Optional.ofNullable(root.get(key.text()))
+                .or(() -> Optional.ofNullable(root.get(key.dcos())));
     }
 
-    private static Optional<String> scalar(Yaml.Fields root, Key key) {
+    private static Optional<String> scalar(Map<String, Yaml> root, Key key) {
         return field(root, key)
-                .map(Yaml.Field::value)
-                .filter(Yaml.Scalar.class::isInstance)
-                .map(value -> ((Yaml.Scalar) value).text())
+                .filter(Yaml::isScalar)
+                .map(Yaml::text)
                 .filter(value -> !value.isEmpty());
     }
 
@@ -91,7 +91,7 @@ public record Form(String clusterName, List<Host> hosts, String sshUser, int ssh
             return Optional.empty();
         }
         Map<String, HostSpec> known = new LinkedHashMap<>();
-        HostLists lists = lists(Yaml.parse(text, new ArrayList<>()));
+        HostLists lists = lists(InventoryYaml.keys(text));
         lists.hosts().forEach(spec -> known.put(spec.address(), spec));
         String changed = text;
         for (Map.Entry<Key, String> entry :

@@ -1,6 +1,7 @@
 package io.slipway.installer.inventory;
 
 import io.slipway.runtime.words.Suggestions;
+import io.slipway.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -28,15 +29,14 @@ final class HostLists {
 
     /** Reads one list. */
     void add(String key, Role role, Yaml value) {
-        if (value instanceof Yaml.Scalar scalar && !scalar.text().isEmpty()) {
-            for (String part : scalar.text().split(",", -1)) {
-                host(key, new Yaml.Scalar(part.strip(), scalar.line()), role);
+        if (Values.isText(value) && !value.text().isEmpty()) {
+            for (String part : value.text().split(",", -1)) {
+                host(key, value.withText(part.strip()), role);
             }
-        } else if (value instanceof Yaml.Items items) {
-            items.items().forEach(item -> host(key, item, role));
-        } else if (!(value instanceof Yaml.Scalar)) {
-            problems.add(new Problem(
-                    value.line(), key + " is " + value.kind() + "; expected a list such as [10.0.0.1, 10.0.0.2]"));
+        } else if (value.isList()) {
+            value.items().forEach(item -> host(key, item, role));
+        } else if (value.isMap()) {
+            values.invalid(key, value, "a list such as [10.0.0.1, 10.0.0.2]");
         }
     }
 
@@ -54,8 +54,8 @@ final class HostLists {
     }
 
     private void host(String key, Yaml value, Role role) {
-        if (value instanceof Yaml.Fields fields) {
-            described(key, fields, role);
+        if (value.isMap()) {
+            described(key, value, role);
         } else {
             address(key, value)
                     .ifPresent(address -> put(
@@ -78,10 +78,10 @@ final class HostLists {
     }
 
     private Optional<String> readAddress(String key, Yaml value) {
-        if (value instanceof Yaml.Scalar scalar && Addresses.isIpv6(scalar.text())) {
+        if (Values.isText(value) && Addresses.isIpv6(value.text())) {
             problems.add(new Problem(
                     value.line(),
-                    key + " is '" + scalar.text()
+                    key + " is '" + value.text()
                             + "', an IPv6 address; nodes communicate over IPv4: expected the IPv4 address of"
                             + " the host, or a name that has one"));
             return Optional.empty();
@@ -93,8 +93,8 @@ final class HostLists {
                 text -> Addresses.isHost(text) ? Optional.empty() : Optional.of(EXPECTED + Addresses.hint(text)));
     }
 
-    private void described(String key, Yaml.Fields fields, Role role) {
-        for (Map.Entry<String, Yaml.Field> entry : fields.fields().entrySet()) {
+    private void described(String key, Yaml fields, Role role) {
+        for (Map.Entry<String, Yaml> entry : fields.fields().entrySet()) {
             if (!FIELDS.contains(entry.getKey())) {
                 String hint = Suggestions.nearest(entry.getKey(), FIELDS)
                         .map(near -> "did you mean " + near + "?")
@@ -102,42 +102,42 @@ final class HostLists {
                 problems.add(new Problem(entry.getValue().line(), "a host has no '" + entry.getKey() + "'; " + hint));
             }
         }
-        Yaml.Field address = fields.fields().get("address");
+        Yaml address = fields.fields().get("address");
         if (address == null) {
             problems.add(new Problem(fields.line(), "a host of " + key + " has no address; expected " + EXPECTED));
             unclear = true;
             return;
         }
-        address(key + ".address", address.value()).ifPresent(text -> put(key, described(fields, text, role)));
+        address(key + ".address", address).ifPresent(text -> put(key, described(fields, text, role)));
     }
 
-    private HostSpec described(Yaml.Fields fields, String address, Role role) {
-        Map<String, Yaml.Field> all = fields.fields();
-        Yaml.Field user = all.get("ssh-user");
-        Yaml.Field port = all.get("ssh-port");
+    private HostSpec described(Yaml fields, String address, Role role) {
+        Map<String, Yaml> all = fields.fields();
+        Yaml user = all.get("ssh-user");
+        Yaml port = all.get("ssh-port");
 
-        Yaml.Field resources = all.get("resources");
+        Yaml resources = all.get("resources");
         return new HostSpec(
                 address,
                 Set.of(role),
                 user == null
                         ? Optional.empty()
-                        : values.text("ssh-user", user.value(), "a user", InventoryReader::isUser),
-                port == null ? OptionalInt.empty() : OptionalInt.of(values.port("ssh-port", port.value(), 22)),
+                        : values.text("ssh-user", user, "a user", InventoryReader::isUser),
+                port == null ? OptionalInt.empty() : OptionalInt.of(values.port("ssh-port", port, 22)),
                 attributesWithZone(all),
-                resources == null ? Optional.empty() : resources(resources.value()),
+                resources == null ? Optional.empty() : resources(resources),
                 fields.line());
     }
 
     /** The field {@code zone} is short for the attribute of that name. */
-    private Map<String, String> attributesWithZone(Map<String, Yaml.Field> all) {
-        Yaml.Field given = all.get("attributes");
-        Yaml.Field zone = all.get("zone");
-        Map<String, String> attributes = given == null ? new LinkedHashMap<>() : attributes(given.value());
+    private Map<String, String> attributesWithZone(Map<String, Yaml> all) {
+        Yaml given = all.get("attributes");
+        Yaml zone = all.get("zone");
+        Map<String, String> attributes = given == null ? new LinkedHashMap<>() : attributes(given);
         if (zone != null) {
             values.checked(
                             "zone",
-                            zone.value(),
+                            zone,
                             "a name such as rack-1",
                             text -> DaemonSettings.wrongAttribute("zone", text))
                     .ifPresent(name -> {
@@ -165,7 +165,7 @@ final class HostLists {
     private Optional<String> resources(Yaml value) {
         Optional<String> right =
                 values.checked("resources", value, "such as cpus:4;mem:8192", DaemonSettings::wrongResources);
-        return value instanceof Yaml.Scalar scalar ? Optional.of(scalar.text()) : right;
+        return Values.isText(value) ? Optional.of(value.text()) : right;
     }
 
     private void put(String key, HostSpec host) {

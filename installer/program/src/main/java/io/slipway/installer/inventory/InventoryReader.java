@@ -2,6 +2,7 @@ package io.slipway.installer.inventory;
 
 import io.slipway.runtime.text.Cidr;
 import io.slipway.runtime.words.Suggestions;
+import io.slipway.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -46,9 +47,9 @@ public final class InventoryReader {
     }
 
     private Reading reading(String text) {
-        Yaml.Fields root = Yaml.parse(text, problems);
-        root.fields().forEach(this::take);
-        boolean readable = problems.isEmpty() || !root.fields().isEmpty();
+        Map<String, Yaml> root = InventoryYaml.keys(text, problems);
+        root.forEach(this::take);
+        boolean readable = problems.isEmpty() || !root.isEmpty();
         Inventory inventory = inventory(readable);
         Optional<Inventory> usable = problems.isEmpty() ? Optional.of(inventory) : Optional.empty();
         return new Reading(usable, byLine(problems), byLine(notes));
@@ -58,13 +59,13 @@ public final class InventoryReader {
         return found.stream().sorted(Comparator.comparingInt(Problem::line)).toList();
     }
 
-    private void take(String name, Yaml.Field field) {
+    private void take(String name, Yaml field) {
         Optional<Key> key = Key.named(name);
         if (key.isEmpty()) {
             unknown(name, field);
             return;
         }
-        Named earlier = given.putIfAbsent(key.get(), new Named(name, field.value(), field.line()));
+        Named earlier = given.putIfAbsent(key.get(), new Named(name, field, field.line()));
         if (earlier != null) {
             problems.add(new Problem(
                     field.line(),
@@ -73,7 +74,7 @@ public final class InventoryReader {
         }
     }
 
-    private void unknown(String name, Yaml.Field field) {
+    private void unknown(String name, Yaml field) {
         Optional<DcosKeys.Setting> setting = DcosKeys.Setting.named(name);
         if (setting.isPresent()) {
             translate(setting.get(), field);
@@ -81,10 +82,10 @@ public final class InventoryReader {
             problems.add(
                     new Problem(field.line(), name + " is not supported; put the script itself under ip-detect: |"));
         } else if (name.equals("master_discovery")
-                && field.value() instanceof Yaml.Scalar way
-                && !way.text().equals("static")) {
+                && Values.isText(field)
+                && !field.text().equals("static")) {
             problems.add(new Problem(
-                    field.line(), "master_discovery is '" + way.text() + "'; expected static, with master_list"));
+                    field.line(), "master_discovery is '" + field.text() + "'; expected static, with master_list"));
         } else if (DcosKeys.why(name).isPresent()) {
             notes.add(new Problem(
                     field.line(),
@@ -101,10 +102,10 @@ public final class InventoryReader {
         }
     }
 
-    private void translate(DcosKeys.Setting setting, Yaml.Field field) {
+    private void translate(DcosKeys.Setting setting, Yaml field) {
         values.text(
                         setting.dcos(),
-                        field.value(),
+                        field,
                         setting.expected(),
                         text -> setting.value(text).isPresent())
                 .flatMap(setting::value)
@@ -158,7 +159,7 @@ public final class InventoryReader {
     /** Reads the {@link NetworkSettings#lines} that the installer has saved. */
     public static NetworkSettings readNetwork(String text) {
         InventoryReader reader = new InventoryReader();
-        Yaml.parse(text, reader.problems).fields().forEach(reader::take);
+        InventoryYaml.keys(text, reader.problems).forEach(reader::take);
         return reader.network();
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.installer.inventory;
 
+import io.slipway.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -60,7 +61,7 @@ public final class MasterSubstitution {
     }
 
     private static HostLists lists(String text) {
-        return Form.lists(Yaml.parse(text, new ArrayList<>()));
+        return Form.lists(InventoryYaml.keys(text));
     }
 
     private static Map<String, Set<Role>> expected(
@@ -99,24 +100,23 @@ public final class MasterSubstitution {
     }
 
     private static Optional<Yaml> value(String text, Key key) {
-        Map<String, Yaml.Field> fields = Yaml.parse(text, new ArrayList<>()).fields();
+        Map<String, Yaml> fields = InventoryYaml.keys(text);
         return Optional.ofNullable(fields.get(key.text()))
-                .or(() -> Optional.ofNullable(fields.get(key.dcos())))
-                .map(Yaml.Field::value);
+                .or(() -> Optional.ofNullable(fields.get(key.dcos())));
     }
 
     /** The line of a host in a list. */
     private static Optional<Integer> lineOf(Yaml value, String host) {
-        if (value instanceof Yaml.Items items) {
-            return items.items().stream()
+        if (value.isList()) {
+            return value.items().stream()
                     .flatMap(item -> lineOf(item, host).stream())
                     .findFirst();
         }
-        if (value instanceof Yaml.Fields fields) {
-            return Optional.ofNullable(fields.fields().get("address")).flatMap(field -> lineOf(field.value(), host));
+        if (value.isMap()) {
+            return Optional.ofNullable(value.fields().get("address")).flatMap(field -> lineOf(field, host));
         }
         boolean there =
-                List.of(((Yaml.Scalar) value).text().split("\\s*,\\s*", -1)).contains(host);
+                List.of(value.text().split("\\s*,\\s*", -1)).contains(host);
         return there ? Optional.of(value.line()) : Optional.empty();
     }
 

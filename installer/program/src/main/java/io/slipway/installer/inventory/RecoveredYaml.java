@@ -1,7 +1,7 @@
 package io.slipway.installer.inventory;
 
+import io.slipway.yaml.Yaml;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public record RecoveredYaml(String text) {
      * order.
      */
     public RecoveredYaml withAgents(Role role, List<String> addresses) {
-        List<HostSpec> known = Form.lists(Yaml.parse(text, new ArrayList<>())).hosts().stream()
+        List<HostSpec> known = Form.lists(InventoryYaml.keys(text)).hosts().stream()
                 .filter(host -> host.is(role))
                 .toList();
         if (addresses.isEmpty()
@@ -74,9 +74,9 @@ public record RecoveredYaml(String text) {
     }
 
     private String value(Key key) {
-        Map<String, Yaml.Field> fields = Yaml.parse(text, new ArrayList<>()).fields();
-        Yaml.Field field = fields.get(fields.containsKey(key.text()) ? key.text() : key.dcos());
-        return field != null && field.value() instanceof Yaml.Scalar scalar ? scalar.text() : "";
+        Map<String, Yaml> fields = InventoryYaml.keys(text);
+        Yaml field = fields.get(fields.containsKey(key.text()) ? key.text() : key.dcos());
+        return field != null && field.isScalar() ? field.text() : "";
     }
 
     private RecoveredYaml with(Key key, String value) {

@@ -1,5 +1,6 @@
 package io.slipway.installer.inventory;
 
+import io.slipway.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,14 +18,24 @@ final class Values {
         this.problems = problems;
     }
 
-    private void invalid(String key, Yaml value, String expected) {
-        problems.add(new Problem(value.line(), key + " is " + value.kind() + "; expected " + expected));
+    /** A key without a value counts as an empty text. */
+    static boolean isText(Yaml value) {
+        return value.isScalar() || value.isNull();
+    }
+
+    void invalid(String key, Yaml value, String expected) {
+        String found = switch (value.kind()) {
+            case LIST -> "a list";
+            case MAP -> "a map";
+            default -> value.text().isEmpty() ? "nothing" : "'" + value.text() + "'";
+        };
+        problems.add(new Problem(value.line(), key + " is " + found + "; expected " + expected));
     }
 
     /** A text. */
     Optional<String> text(String key, Yaml value, String expected, Predicate<String> fits) {
-        if (value instanceof Yaml.Scalar scalar && fits.test(scalar.text())) {
-            return Optional.of(scalar.text());
+        if (isText(value) && fits.test(value.text())) {
+            return Optional.of(value.text());
         }
         invalid(key, value, expected);
         return Optional.empty();
@@ -32,13 +43,13 @@ final class Values {
 
     /** A text, validated by a function that returns what was expected instead. */
     Optional<String> checked(String key, Yaml value, String expected, Function<String, Optional<String>> refusal) {
-        if (!(value instanceof Yaml.Scalar scalar)) {
+        if (!isText(value)) {
             invalid(key, value, expected);
             return Optional.empty();
         }
-        Optional<String> refused = refusal.apply(scalar.text());
+        Optional<String> refused = refusal.apply(value.text());
         refused.ifPresent(why -> invalid(key, value, why));
-        return refused.isPresent() ? Optional.empty() : Optional.of(scalar.text());
+        return refused.isPresent() ? Optional.empty() : Optional.of(value.text());
     }
 
     int whole(String key, Yaml value, int least, int most, int defaultValue) {
@@ -78,15 +89,15 @@ final class Values {
     /** A list of texts, or a text with commas. */
     List<String> texts(String key, Yaml value, String expected, Predicate<String> fits) {
         List<String> texts = new ArrayList<>();
-        if (value instanceof Yaml.Scalar scalar) {
-            for (String part : scalar.text().split(",", -1)) {
+        if (isText(value)) {
+            for (String part : value.text().split(",", -1)) {
                 if (!part.isBlank()) {
-                    text(key, new Yaml.Scalar(part.strip(), scalar.line()), expected, fits)
+                    text(key, value.withText(part.strip()), expected, fits)
                             .ifPresent(texts::add);
                 }
             }
-        } else if (value instanceof Yaml.Items items) {
-            items.items().forEach(item -> text(key, item, expected, fits).ifPresent(texts::add));
+        } else if (value.isList()) {
+            value.items().forEach(item -> text(key, item, expected, fits).ifPresent(texts::add));
         } else {
             invalid(key, value, "a list of " + expected);
         }
@@ -94,15 +105,14 @@ final class Values {
     }
 
     /** A map of texts with their lines. */
-    Map<String, Yaml.Scalar> map(String key, Yaml value) {
-        Map<String, Yaml.Scalar> map = new LinkedHashMap<>();
-        if (value instanceof Yaml.Fields fields) {
-            fields.fields().forEach((name, field) -> {
-                if (field.value() instanceof Yaml.Scalar scalar
-                        && !scalar.text().contains("\n")) {
-                    map.put(name, scalar);
+    Map<String, Yaml> map(String key, Yaml value) {
+        Map<String, Yaml> map = new LinkedHashMap<>();
+        if (value.isMap()) {
+            value.fields().forEach((name, field) -> {
+                if (isText(field) && !field.text().contains("\n")) {
+                    map.put(name, field);
                 } else {
-                    invalid(key + "." + name, field.value(), "one line of text");
+                    invalid(key + "." + name, field, "one line of text");
                 }
             });
         } else {

@@ -1,5 +1,6 @@
 package io.slipway.installer.inventory;
 
+import io.slipway.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +22,11 @@ final class YamlText {
      */
     static String replaced(String text, Key key, String value) {
         List<String> lines = new ArrayList<>(text.lines().toList());
-        Map<String, Yaml.Field> fields = Yaml.parse(text, new ArrayList<>()).fields();
+        Map<String, Yaml> fields = InventoryYaml.keys(text);
         String name = fields.containsKey(key.text()) || key.dcos().isEmpty() || !fields.containsKey(key.dcos())
                 ? key.text()
                 : key.dcos();
-        Yaml.Field field = fields.get(name);
+        Yaml field = fields.get(name);
         List<String> fresh =
                 value.isEmpty() ? List.of() : (name + ":" + value).lines().toList();
         if (field == null) {
@@ -50,7 +51,7 @@ final class YamlText {
     }
 
     /** The end of the value that begins in this line. Comments before the next key belong to that key. */
-    private static int end(List<String> lines, int from, Map<String, Yaml.Field> fields) {
+    private static int end(List<String> lines, int from, Map<String, Yaml> fields) {
         int end = fields.values().stream()
                 .mapToInt(field -> field.line() - 1)
                 .filter(line -> line > from)

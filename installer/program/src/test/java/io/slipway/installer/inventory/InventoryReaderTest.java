@@ -198,7 +198,7 @@ class InventoryReaderTest {
                         "9: front-door-port and log-port are both 7070; expected different ports",
                         "10: agent_list has the same meaning as agents in line 2; remove one",
                         "11: tls-certificate and tls-key have to be set together",
-                        "13: 'parallel' is set twice, first in line 12; remove one",
+                        "13: 'parallel' is also given in line 12; remove one",
                         "14: master_discovery is 'master_http_loadbalancer'; expected static, with master_list");
     }
 
@@ -214,7 +214,7 @@ class InventoryReaderTest {
         assertThat(problems("masters: [10.0.0.1\nagents: x"))
                 .singleElement()
                 .asString()
-                .contains("not YAML");
+                .contains("invalid YAML");
         assertThat(problems("- a\n- b"))
                 .anySatisfy(problem -> assertThat(problem).contains("the file is not a map"));
     }
@@ -303,7 +303,7 @@ class InventoryReaderTest {
                 "masters: [10.0.0.1]\\nssh-user：admin\\nssh-port: 22 | 2: | instead of a colon",
                 "masters: [10.0.0.1]\\nssh-user:\u00A0admin\\nssh-port: 22 | 2: | no-break space",
                 "masters: [10.0.0.1]\\nx: 1 | 2: | there is no key 'x'; see docs/reference/cluster-yaml.md",
-                "masters: [10.0.0.1]\\nagents: [a, b\\nssh-port: 22 | 3: | this is not YAML: "
+                "masters: [10.0.0.1]\\nagents: [a, b\\nssh-port: 22 | 3: | invalid YAML: "
             })
     void explainsCommonMistakes(String text, String place, String words) {
         assertThat(problems(text.replace("\\n", "\n").replace("\\t", "\t")))

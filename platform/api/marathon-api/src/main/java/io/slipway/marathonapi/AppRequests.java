@@ -8,7 +8,7 @@ import io.slipway.marathonapi.catalogue.Catalogue;
 import io.slipway.marathonapi.catalogue.Shape;
 import io.slipway.runtime.codes.Warning;
 import io.slipway.runtime.codes.WarningCode;
-import io.slipway.runtime.text.JsonLayout;
+import io.slipway.runtime.text.JsonSource;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
 import io.slipway.runtime.text.WrittenId;
@@ -87,13 +87,13 @@ public final class AppRequests {
         public static Parsed of(byte[] body) {
             return Json.parseExact(body)
                     .map(json -> new Parsed(json, List.of()))
-                    .orElseGet(() -> new Parsed(parse(body), repeats(body)));
+                    .orElseGet(() -> new Parsed(parse(body), duplicates(body)));
         }
 
-        private static List<String> repeats(byte[] body) {
+        private static List<String> duplicates(byte[] body) {
             try {
-                return layout(body).repeats().stream()
-                        .map(repeat -> repeat.inWords())
+                return source(body).duplicates().stream()
+                        .map(duplicate -> duplicate.inWords())
                         .toList();
             } catch (TextException e) {
                 return List.of(e.inWords());
@@ -107,14 +107,14 @@ public final class AppRequests {
         return body.json();
     }
 
-    private static JsonLayout layout(byte[] body) {
-        return JsonLayout.of(new TextReader(Integer.MAX_VALUE - 1, Optional.empty()).read("the body", body));
+    private static JsonSource source(byte[] body) {
+        return JsonSource.parse(new TextReader(Integer.MAX_VALUE - 1).read("the body", body));
     }
 
     /** A readable description of a syntax error; empty if only the JSON parser finds one. */
     private static Optional<String> fault(byte[] body) {
         try {
-            layout(body);
+            source(body);
             return Optional.empty();
         } catch (TextException e) {
             return Optional.of(e.inWords());

@@ -23,8 +23,7 @@ class AppRequestsTest {
         assertThat(refusal("{\"id\": \"/a\",\n \"mem\": 32,}".getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo("line 2, column 11: a comma before '}'; remove it");
         assertThat(refusal("{\"cmd\": \"é\"}".getBytes(StandardCharsets.ISO_8859_1)))
-                .isEqualTo("line 1, column 10: the byte 0xE9 is not UTF-8 (in windows-1252 it is 'é');"
-                        + " save the file as UTF-8");
+                .isEqualTo("line 1, column 10: the byte 0xE9 is not UTF-8; save the file as UTF-8");
         assertThat(refusal("[".repeat(2000).getBytes(StandardCharsets.UTF_8))).contains("more than 1,000 deep");
         assertThat(refusal(new byte[0])).startsWith("No content");
     }

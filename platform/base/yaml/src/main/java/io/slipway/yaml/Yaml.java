@@ -132,6 +132,11 @@ public final class Yaml {
         return place;
     }
 
+    /** Returns the line of {@link #place}. */
+    public int line() {
+        return place.line();
+    }
+
     /** Such as {@code !reset}; empty without one. */
     public String tag() {
         return tag;

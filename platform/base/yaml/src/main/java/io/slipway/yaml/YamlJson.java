@@ -1,9 +1,13 @@
 package io.slipway.yaml;
 
-import java.util.Locale;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * YAML as another notation for JSON. Only decimal numbers are numbers and only true and false are booleans, so {@code
@@ -29,56 +33,51 @@ public final class YamlJson {
             "dependencies",
             "description");
 
-    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?");
-    private static final Pattern FRACTION = Pattern.compile("\\.[0-9]+");
+    private static final int DIGITS_MAX = 1000;
+    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?|\\.[0-9]+");
     private static final Set<String> BOOLEANS = Set.of("true", "True", "TRUE", "false", "False", "FALSE");
 
     private YamlJson() {}
 
     /**
-     * The value as JSON.
+     * Returns the content as maps, lists, strings, {@code BigDecimal}s, booleans and nulls.
      *
      * @param texts the names of fields whose scalars are strings, however they look
+     * @throws io.slipway.runtime.text.TextException if a number has more digits than JSON parsers accept
      */
-    public static String write(Yaml value, Set<String> texts) {
-        return write(value, texts, false);
+    public static @Nullable Object value(Yaml yaml, Set<String> texts) {
+        return value(yaml, texts, false);
     }
 
-    private static String write(Yaml value, Set<String> texts, boolean isText) {
-        return switch (value.kind()) {
-            case NULL -> "null";
-            case STRING -> quoted(value.text());
-            case PLAIN -> isText ? quoted(value.text()) : typed(value.text());
-            case LIST ->
-                value.items().stream()
-                        .map(item -> write(item, texts, isText))
-                        .collect(Collectors.joining(",", "[", "]"));
-            case MAP ->
-                value.fields().entrySet().stream()
-                        .map(field -> quoted(field.getKey()) + ":"
-                                + write(field.getValue(), texts, isText || texts.contains(field.getKey())))
-                        .collect(Collectors.joining(",", "{", "}"));
+    private static @Nullable Object value(Yaml yaml, Set<String> texts, boolean isText) {
+        return switch (yaml.kind()) {
+            case NULL -> null;
+            case STRING -> yaml.text();
+            case PLAIN -> isText ? yaml.text() : typed(yaml);
+            case LIST -> {
+                List<@Nullable Object> items = new ArrayList<>();
+                yaml.items().forEach(item -> items.add(value(item, texts, isText)));
+                yield items;
+            }
+            case MAP -> {
+                Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+                yaml.fields().forEach((name, one) -> {
+                    fields.put(name, value(one, texts, isText || texts.contains(name)));
+                });
+                yield fields;
+            }
         };
     }
 
-    private static String typed(String text) {
-        if (BOOLEANS.contains(text) || NUMBER.matcher(text).matches()) {
-            return text.toLowerCase(Locale.ROOT);
+    private static Object typed(Yaml scalar) {
+        String text = scalar.text();
+        if (!NUMBER.matcher(text).matches()) {
+            return BOOLEANS.contains(text) ? Boolean.valueOf(text) : text;
         }
-        return FRACTION.matcher(text).matches() ? "0" + text : quoted(text);
-    }
-
-    private static String quoted(String text) {
-        StringBuilder json = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c < ' ') {
-                json.append("\\u%04x".formatted((int) c));
-            } else {
-                json.append(c == '"' || c == '\\' ? "\\" : "").append(c);
-            }
+        if (text.length() > DIGITS_MAX) {
+            throw scalar.wrong("this number is too long; put it in quotes if it is text");
         }
-        return json.append('"').toString();
+        return new BigDecimal(text);
     }
 
     /** The place of the value at a path such as {@code /healthChecks(0)/path}, or of its nearest parent that exists. */

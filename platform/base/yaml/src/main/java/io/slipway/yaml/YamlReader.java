@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
@@ -45,11 +46,13 @@ public final class YamlReader {
 
     private final SourceText text;
     private final Set<String> tags;
+    private final Consumer<TextException> duplicates;
     private long expanded;
 
-    private YamlReader(SourceText text, Set<String> tags) {
+    private YamlReader(SourceText text, Set<String> tags, Consumer<TextException> duplicates) {
         this.text = text;
         this.tags = tags;
+        this.duplicates = duplicates;
     }
 
     /**
@@ -59,12 +62,19 @@ public final class YamlReader {
      * @throws TextException with the line
      */
     public static Yaml read(SourceText text, String... tags) {
-        return read(text, Set.of(tags), TABS_MAX);
+        return read(text, Set.of(tags), TABS_MAX, duplicate -> {
+            throw duplicate;
+        });
     }
 
-    private static Yaml read(SourceText text, Set<String> tags, int tabsLeft) {
+    /** Reads the document for a caller that collects errors. Of a name that is given twice, the last value counts. */
+    public static Yaml read(SourceText text, Consumer<TextException> duplicates) {
+        return read(text, Set.of(), TABS_MAX, duplicates);
+    }
+
+    private static Yaml read(SourceText text, Set<String> tags, int tabsLeft, Consumer<TextException> duplicates) {
         try {
-            return new YamlReader(text, tags).document();
+            return new YamlReader(text, tags, duplicates).document();
         } catch (MarkedYAMLException e) {
             // YAML allows tabs between the parts of a line, but the parser does not.
             String all = text.text();
@@ -77,7 +87,8 @@ public final class YamlReader {
                                 text.name(),
                                 all.substring(0, at) + all.substring(at).replaceFirst("\t+", " ")),
                         tags,
-                        tabsLeft - 1);
+                        tabsLeft - 1,
+                        duplicates);
             }
             throw syntax(text, e);
         } catch (ReaderException e) {
@@ -188,7 +199,8 @@ public final class YamlReader {
             }
             Place first = written.put(spelling(key), place);
             if (first != null) {
-                throw place.wrong("'" + key.getValue() + "' is also given in line " + first.line() + "; remove one");
+                duplicates.accept(
+                        place.wrong("'" + key.getValue() + "' is also given in line " + first.line() + "; remove one"));
             }
             Yaml value = value(entry.getValueNode(), place, depth + 1);
             if (key.isPlain() && key.getValue().equals("<<")) {

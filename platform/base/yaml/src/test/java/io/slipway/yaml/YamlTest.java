@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
 import io.slipway.testing.SlowTest;
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,21 +19,28 @@ class YamlTest {
         return YamlReader.read(new SourceText("a.yaml", text.replace("\\n", "\n")));
     }
 
-    private static String json(String text) {
-        return YamlJson.write(read(text), YamlJson.WORKLOAD_TEXTS).replace('"', '\'');
+    private static Object value(String text) {
+        return YamlJson.value(read(text), YamlJson.WORKLOAD_TEXTS);
     }
 
     @Test
     void keepsWhatOnlyLooksLikeANumberOrABoolean() {
-        assertThat(json("[no, on, 0755, 22:22, 1_000, 12e3, 2024-01-02, '1', !!str 2, 0.10, .5, -3, True, ~]"))
-                .isEqualTo("['no','on','0755','22:22','1_000','12e3','2024-01-02','1','2',0.10,0.5,-3,true,null]");
-        assertThat(json("env: {V: 1.10, B: True, on: 8080}")).isEqualTo("{'env':{'V':'1.10','B':'True','on':'8080'}}");
+        assertThat(value("[no, on, 0755, 22:22, 1_000, 12e3, 2024-01-02, '1', !!str 2]"))
+                .isEqualTo(List.of("no", "on", "0755", "22:22", "1_000", "12e3", "2024-01-02", "1", "2"));
+        assertThat(value("[0.10, .5, -3, True, ~]"))
+                .isEqualTo(
+                        Arrays.asList(new BigDecimal("0.10"), new BigDecimal("0.5"), new BigDecimal(-3), true, null));
+        assertThat(value("env: {V: 1.10, B: True, on: 8080}"))
+                .isEqualTo(Map.of("env", Map.of("V", "1.10", "B", "True", "on", "8080")));
+        assertThatThrownBy(() -> value("a: 1\nb: " + "9".repeat(1001)))
+                .hasMessageStartingWith("a.yaml:2: this number is too long");
     }
 
     @Test
     void ownFieldsAndEarlierAliasesWinInAMerge() {
-        assertThat(json("---\n- &a {x: 1, y: 1}\n- &b {y: 2, z: 2}\n- {x: 3, <<: [*a, *b]}\n---\n"))
-                .endsWith("{'x':3,'y':1,'z':2}]");
+        assertThat(value("---\n- &a {x: 1, y: 1}\n- &b {y: 2, z: 2}\n- {x: 3, <<: [*a, *b]}\n---\n"))
+                .asString()
+                .endsWith("{x=3, y=1, z=2}]");
     }
 
     @Test

@@ -125,7 +125,7 @@ class DependencyRulesTest {
             may("pipeline.batch", "pipeline.timeseries runtime"),
             may("client", "http runtime resources " + API),
             may("testcontainers", "client http"),
-            may("installer", "cli deploy definitions client backups certificates settings http json runtime"),
+            may("installer", "cli deploy definitions client backups certificates settings yaml http json runtime"),
             may(
                     "cli",
                     "deploy definitions validation compose yaml client backups packages artifacts http runtime resources "
@@ -430,7 +430,8 @@ class DependencyRulesTest {
         onlyIn("com.sun.jna..", "io.slipway.agent.container.gateway..");
         onlyIn("picocli..", "io.slipway.cli..", "io.slipway.node.command..", "io.slipway.installer.cli..");
         onlyIn("com.github.mustachejava..", "io.slipway.packages.render..");
-        onlyIn("org.yaml..", "io.slipway.yaml..", "io.slipway.installer..");
+        onlyIn("org.yaml..", "io.slipway.yaml..");
+        onlyIn("org.apache.commons.io..", "io.slipway.runtime.text..");
         onlyIn("com.networknt..", "io.slipway.packages.options..");
         onlyIn("org.eclipse.aether..", "io.slipway.artifacts..");
         onlyIn("org.apache.maven..", "io.slipway.artifacts..");

@@ -58,7 +58,8 @@ record ExampleRules(
 
     static <T> T read(String file, Class<T> type) throws IOException {
         SourceText text = new SourceText(file, Files.readString(FOLDER.resolve(file)));
-        return Slipway.JSON.readValue(YamlJson.write(YamlReader.read(text), Set.of()), type);
+        return Slipway.JSON.readValue(
+                Slipway.JSON.writeValueAsString(YamlJson.value(YamlReader.read(text), Set.of())), type);
     }
 
     Optional<String> reasonToLeaveOut(String example) {

@@ -3,13 +3,14 @@ package io.slipway.definitions.file;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
+import io.slipway.client.json.JsonValues;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.Finding;
 import io.slipway.definitions.translation.Fault;
 import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
-import io.slipway.runtime.text.JsonLayout;
+import io.slipway.runtime.text.JsonSource;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
@@ -155,13 +156,9 @@ public record Definition(Json json, Function<String, String> places, UnaryOperat
         if (!yaml.isMap()) {
             throw yaml.wrong("expected lines such as 'id: /hello'");
         }
-        try {
-            return new Definition(
-                    Json.parse(YamlJson.write(yaml, texts)),
-                    path -> YamlJson.place(yaml, path).toString());
-        } catch (JsonException e) {
-            throw yaml.wrong(String.valueOf(e.getMessage()));
-        }
+        return new Definition(
+                JsonValues.of(YamlJson.value(yaml, texts)),
+                path -> YamlJson.place(yaml, path).toString());
     }
 
     private static Definition read(Submitter from, String file, Function<Yaml, Definition> ofYaml) {
@@ -179,25 +176,20 @@ public record Definition(Json json, Function<String, String> places, UnaryOperat
      * @throws TextException if it is not a JSON object or has a name twice, with the position of the error
      */
     public static Definition of(SourceText text) {
-        return of(text, repeat -> {
-            throw text.wrong(repeat.asError());
+        return of(text, duplicate -> {
+            throw text.wrong(duplicate.asError());
         });
     }
 
     /** The same for a caller that reports duplicate names itself. */
-    public static Definition of(SourceText text, Consumer<JsonLayout.Repeat> repeats) {
-        JsonLayout layout = JsonLayout.of(text);
-        Json json;
-        try {
-            json = Json.parse(text.text());
-        } catch (JsonException e) {
-            throw text.wrong("invalid JSON: " + e.getMessage());
-        }
+    public static Definition of(SourceText text, Consumer<JsonSource.Duplicate> duplicates) {
+        JsonSource source = JsonSource.parse(text);
+        Json json = JsonValues.of(source.value());
         if (!json.isObject()) {
             throw text.wrong("expected a JSON object such as {\"id\": \"/hello\", ...}");
         }
-        layout.repeats().forEach(repeats);
-        return new Definition(json, path -> new Place(text.name(), layout.line(path)).toString());
+        source.duplicates().forEach(duplicates);
+        return new Definition(json, path -> new Place(text.name(), source.line(path)).toString());
     }
 
     /**

@@ -1,11 +1,12 @@
 package io.slipway.definitions.file;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonValues;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.comparison.BuildInfo;
 import io.slipway.runtime.text.Characters;
 import io.slipway.runtime.text.EscapedText;
-import io.slipway.runtime.text.JsonLayout;
+import io.slipway.runtime.text.JsonSource;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
 import java.nio.file.Path;
@@ -69,9 +70,10 @@ public final class Variables {
     }
 
     private static Map<String, String> ofJson(SourceText text, Consumer<String> warnings) {
-        JsonLayout.of(text).repeats().forEach(repeat -> warnings.accept(text.name() + ": " + repeat.inWords()));
+        JsonSource source = JsonSource.parse(text);
+        source.duplicates().forEach(duplicate -> warnings.accept(text.name() + ": " + duplicate.inWords()));
         Map<String, String> values = new LinkedHashMap<>();
-        Json.parse(text.text()).fields().forEach((key, value) -> {
+        JsonValues.of(source.value()).fields().forEach((key, value) -> {
             if (value.equals(Json.NULL)) {
                 warnings.accept(
                         text.name() + ": " + EscapedText.line(key) + " is null, which is inserted as the word null");

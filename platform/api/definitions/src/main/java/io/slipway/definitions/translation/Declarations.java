@@ -1,6 +1,7 @@
 package io.slipway.definitions.translation;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonValues;
 import io.slipway.marathonapi.catalogue.Field;
 import io.slipway.marathonapi.catalogue.Shape;
 import io.slipway.yaml.Yaml;
@@ -34,7 +35,7 @@ public record Declarations(Json json, List<Fault> faults) {
 
     /** Reads YAML, in which text needs no quotes where the catalogue expects text. */
     public static Json read(Yaml yaml) {
-        return Json.parse(YamlJson.write(typed(yaml, SHAPE), Set.of()));
+        return JsonValues.of(YamlJson.value(typed(yaml, SHAPE), Set.of()));
     }
 
     private static Yaml typed(Yaml value, Shape shape) {

@@ -47,7 +47,7 @@ public record Source(Map<String, Given> given, List<String> problems) {
      */
     public static Source file(Path file) {
         try {
-            return parse(new TextReader().upTo(BYTES_MAX).read(file));
+            return parse(new TextReader(BYTES_MAX).read(file));
         } catch (TextException e) {
             return new Source(Map.of(), List.of(String.valueOf(e.getMessage())));
         }

@@ -1,13 +1,14 @@
 package io.slipway.runtime.text;
 
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -15,32 +16,59 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Objects;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.ReaderInputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads text files in UTF-8 with or without a byte-order mark, or in UTF-16 or UTF-32 as Windows tools save them. Other
- * encodings must be declared. They are never guessed, because a wrong guess would silently change letters.
+ * Turns the bytes of a user's file into text. They are UTF-8, unless a byte-order mark names UTF-16 or UTF-32. Nothing
+ * is guessed, because a wrong guess would silently change letters.
  *
  * @param bytesMax larger texts are refused
- * @param declared the encoding of texts without a byte-order mark; UTF-8 if it is empty
  */
-public record TextReader(int bytesMax, Optional<Charset> declared) {
-    /** The default limit: 16 MiB, the same as for API requests. */
+public record TextReader(int bytesMax) {
+    /** The default limit is 16 MiB, the same as for API requests. */
     public static final int BYTES_MAX = 16 * 1024 * 1024;
 
-    /** A reader with the default limit. */
+    /** Creates a reader with the default limit. */
     public TextReader() {
-        this(BYTES_MAX, Optional.empty());
+        this(BYTES_MAX);
     }
 
-    /** A copy with another limit. */
-    public TextReader upTo(int bytes) {
-        return new TextReader(bytes, declared);
+    /**
+     * Converts a stream of any length to UTF-8 without a byte-order mark. Bytes that should already be UTF-8 are not
+     * checked, so that the caller can refuse single lines.
+     *
+     * @param declared the encoding unless a byte-order mark names another; null stands for UTF-8
+     */
+    public static BufferedInputStream toUtf8(InputStream bytes, @Nullable Charset declared) throws IOException {
+        BOMInputStream in = withoutMark(bytes);
+        Charset encoding = encoding(in, Objects.requireNonNullElse(declared, StandardCharsets.UTF_8));
+        InputStream utf8 = encoding.equals(StandardCharsets.UTF_8)
+                ? in
+                : ReaderInputStream.builder()
+                        .setReader(new InputStreamReader(in, encoding))
+                        .setCharset(StandardCharsets.UTF_8)
+                        .get();
+        return new BufferedInputStream(utf8, 1 << 16);
     }
 
-    /** A copy for texts in {@code encoding}; a byte-order mark overrides it. */
-    public TextReader in(Charset encoding) {
-        return new TextReader(bytesMax, Optional.of(encoding));
+    private static BOMInputStream withoutMark(InputStream bytes) throws IOException {
+        return BOMInputStream.builder()
+                .setInputStream(bytes)
+                .setByteOrderMarks(
+                        ByteOrderMark.UTF_8,
+                        ByteOrderMark.UTF_16LE,
+                        ByteOrderMark.UTF_16BE,
+                        ByteOrderMark.UTF_32LE,
+                        ByteOrderMark.UTF_32BE)
+                .get();
+    }
+
+    private static Charset encoding(BOMInputStream in, Charset unmarked) throws IOException {
+        return in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : unmarked;
     }
 
     /** @throws TextException if the file cannot be read or is not text */
@@ -81,11 +109,17 @@ public record TextReader(int bytesMax, Optional<Charset> declared) {
             throw new TextException(
                     name, 0, 0, String.format(Locale.ROOT, "larger than the limit of %,d bytes", bytesMax));
         }
-        archive(bytes).ifPresent(kind -> {
+        String start = new String(bytes, 0, Math.min(4, bytes.length), StandardCharsets.ISO_8859_1);
+        if (start.equals("PK\003\004") || start.startsWith("\037\213")) {
+            String kind = start.startsWith("PK") ? "a ZIP archive or an Office document" : "compressed by gzip";
             throw new TextException(name, 0, 0, "this is " + kind + ", not text; save it as text, or unpack it");
-        });
-        Charset encoding = marked(bytes).or(() -> declared).orElseGet(() -> evident(bytes));
-        SourceText written = new SourceText(name, unified(decoded(name, bytes, encoding)));
+        }
+        SourceText written;
+        try (BOMInputStream in = withoutMark(new ByteArrayInputStream(bytes))) {
+            written = decode(name, encoding(in, StandardCharsets.UTF_8), in.readAllBytes());
+        } catch (IOException e) {
+            throw new TextException(name, 0, 0, reason(e));
+        }
         int nul = written.text().indexOf('\0');
         if (nul >= 0) {
             throw written.wrongAt(nul, "a NUL character, which is not text; save the file as text in UTF-8");
@@ -104,85 +138,16 @@ public record TextReader(int bytesMax, Optional<Charset> declared) {
         return "it cannot be read" + (reason == null ? "" : ": " + reason);
     }
 
-    private static Optional<String> archive(byte[] bytes) {
-        if (begins(bytes, 'P', 'K', 3, 4)) {
-            return Optional.of("a ZIP archive or an Office document");
-        }
-        return begins(bytes, 0x1F, 0x8B) ? Optional.of("compressed by gzip") : Optional.empty();
-    }
-
-    /** The encoding of the byte-order mark. */
-    private static Optional<Charset> marked(byte[] bytes) {
-        if (begins(bytes, 0xEF, 0xBB, 0xBF)) {
-            return Optional.of(StandardCharsets.UTF_8);
-        }
-        if (begins(bytes, 0xFF, 0xFE, 0, 0)) {
-            return Optional.of(Charset.forName("UTF-32LE"));
-        }
-        if (begins(bytes, 0, 0, 0xFE, 0xFF)) {
-            return Optional.of(Charset.forName("UTF-32BE"));
-        }
-        if (begins(bytes, 0xFF, 0xFE)) {
-            return Optional.of(StandardCharsets.UTF_16LE);
-        }
-        return begins(bytes, 0xFE, 0xFF) ? Optional.of(StandardCharsets.UTF_16BE) : Optional.empty();
-    }
-
-    private static boolean begins(byte[] bytes, int... mark) {
-        for (int i = 0; i < mark.length; i++) {
-            if (i >= bytes.length || (bytes[i] & 0xFF) != mark[i]) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Detects UTF-16 without a byte-order mark: most characters have a zero byte, always on the same side. */
-    private static Charset evident(byte[] bytes) {
-        int[] zeros = new int[2];
-        for (int i = 0; i < bytes.length; i++) {
-            if (bytes[i] == 0) {
-                zeros[i % 2]++;
-            }
-        }
-        int most = bytes.length / 4;
-        if (bytes.length % 2 == 1 || zeros[0] + zeros[1] <= most || (zeros[0] > 0 && zeros[1] > 0)) {
-            return StandardCharsets.UTF_8;
-        }
-        return zeros[0] > 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
-    }
-
-    private static String decoded(String name, byte[] bytes, Charset encoding) {
-        CharsetDecoder decoder = encoding.newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT);
+    private static SourceText decode(String name, Charset encoding, byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer out = CharBuffer.allocate((int) Math.ceil(bytes.length * (double) decoder.maxCharsPerByte()));
-        CoderResult result = decoder.decode(in, out, true);
-        if (!result.isError()) {
-            result = decoder.flush(out);
-        }
+        CharBuffer out = CharBuffer.allocate(bytes.length);
+        CoderResult result = encoding.newDecoder().decode(in, out, true);
+        SourceText text =
+                new SourceText(name, out.flip().toString().replace("\r\n", "\n").replace('\r', '\n'));
         if (result.isError()) {
-            throw undecodable(name, bytes, in.position(), encoding);
+            String cause = String.format(Locale.ROOT, "the byte 0x%02X is not %s", in.get(), encoding);
+            throw text.wrongAt(text.text().length(), cause + "; save the file as UTF-8");
         }
-        return out.flip().toString();
-    }
-
-    /** Removes the byte-order mark and converts line ends to {@code \n}. */
-    private static String unified(String decoded) {
-        String text = decoded.startsWith("\uFEFF") ? decoded.substring(1) : decoded;
-        return text.indexOf('\r') < 0 ? text : text.replace("\r\n", "\n").replace('\r', '\n');
-    }
-
-    private static TextException undecodable(String name, byte[] bytes, int at, Charset encoding) {
-        String before = unified(new String(bytes, 0, at, encoding));
-        int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
-        int column = before.length() - before.lastIndexOf('\n');
-        String cause = String.format(Locale.ROOT, "the byte 0x%02X is not %s", bytes[at], encoding.name());
-        if (encoding.equals(StandardCharsets.UTF_8)) {
-            String letter = new String(bytes, at, 1, Charset.forName("windows-1252"));
-            cause += Character.isLetter(letter.charAt(0)) ? " (in windows-1252 it is '" + letter + "')" : "";
-        }
-        return new TextException(name, line, column, cause + "; save the file as UTF-8");
+        return text;
     }
 }

@@ -1,6 +1,6 @@
 /**
  * Reads text that people write, and describes errors in it. {@link io.slipway.runtime.text.TextReader} converts bytes
- * to text, {@link io.slipway.runtime.text.JsonLayout} checks JSON. Starts no threads and has no state.
+ * to text, {@link io.slipway.runtime.text.JsonSource} parses JSON. Starts no threads and has no state.
  */
 @NullMarked
 package io.slipway.runtime.text;

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TextReaderTest {
@@ -30,20 +31,36 @@ class TextReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void usesTheByteOrderMark(String encoding) {
-        assertThat(read(bytes("\uFEFF" + TEXT, encoding))).isEqualTo(TEXT);
-        assertThat(reader.in(StandardCharsets.ISO_8859_1)
-                        .read("a.conf", bytes("\uFEFF" + TEXT, encoding))
-                        .text())
-                .isEqualTo(TEXT);
+    void usesTheByteOrderMark(String encoding) throws IOException {
+        byte[] marked = bytes("\uFEFF" + TEXT, encoding);
+        assertThat(read(marked)).isEqualTo(TEXT);
+        assertThat(TextReader.toUtf8(new ByteArrayInputStream(marked), StandardCharsets.ISO_8859_1)
+                        .readAllBytes())
+                .isEqualTo(bytes(TEXT, "UTF-8"));
+    }
+
+    @Test
+    void readsUtf8WithoutAByteOrderMark() {
+        assertThat(read(bytes(TEXT, "UTF-8"))).isEqualTo(TEXT);
+        assertThat(read(bytes("1", "UTF-8"))).isEqualTo("1");
+        assertThat(read(new byte[0])).isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void detectsUtf16WithoutAByteOrderMark(String encoding) {
-        assertThat(read(bytes(TEXT, encoding))).isEqualTo(TEXT);
-        assertThat(read(bytes("1", encoding))).isEqualTo("1");
-        assertThat(read(new byte[0])).isEmpty();
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void refusesUtf16WithoutAByteOrderMark(String encoding) {
+        assertThatThrownBy(() -> read(bytes("a = b\n", encoding)))
+                .hasMessageStartingWith("a.conf:1:")
+                .hasMessageEndingWith("save the file as text in UTF-8");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"windows-1252, 10 € für Köln", "UTF-16LE, x🚢"})
+    void convertsAStreamInADeclaredEncoding(String encoding, String piece) throws IOException {
+        String text = piece.repeat(20_000);
+        assertThat(TextReader.toUtf8(new ByteArrayInputStream(bytes(text, encoding)), Charset.forName(encoding))
+                        .readAllBytes())
+                .isEqualTo(bytes(text, "UTF-8"));
     }
 
     @Test
@@ -55,12 +72,7 @@ class TextReaderTest {
     void reportsTheInvalidByteInsteadOfGuessingTheEncoding() {
         assertThatThrownBy(() -> read(bytes("level = 3\r\nname = Köln\r\n", "windows-1252")))
                 .isInstanceOf(TextException.class)
-                .hasMessage("a.conf:2:9: the byte 0xF6 is not UTF-8 (in windows-1252 it is 'ö');"
-                        + " save the file as UTF-8");
-        assertThat(reader.in(Charset.forName("windows-1252"))
-                        .read("a.conf", bytes("10 € für Köln", "windows-1252"))
-                        .text())
-                .isEqualTo("10 € für Köln");
+                .hasMessage("a.conf:2:9: the byte 0xF6 is not UTF-8; save the file as UTF-8");
     }
 
     @Test
@@ -74,7 +86,7 @@ class TextReaderTest {
 
     @Test
     void limitsTheSize() {
-        TextReader small = reader.upTo(1000);
+        TextReader small = new TextReader(1000);
         InputStream endless = new InputStream() {
             private int read;
 

@@ -4,9 +4,10 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
+import io.slipway.runtime.text.TextException;
+import io.slipway.runtime.text.TextReader;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -57,10 +58,10 @@ final class ConnectorSettings {
         Map<String, String> all = new TreeMap<>();
         try {
             if (text == null) {
-                text = new String(
-                                file.equals("-") ? context.in().readAllBytes() : Files.readAllBytes(Path.of(file)),
-                                StandardCharsets.UTF_8)
-                        .replace("\uFEFF", "");
+                text = (file.equals("-")
+                                ? new TextReader().read("standard input", context.in())
+                                : new TextReader().read(file, Files.readAllBytes(Path.of(file))))
+                        .text();
             }
             if (text.strip().startsWith("{")) {
                 Json json = Json.parse(text);
@@ -72,6 +73,8 @@ final class ConnectorSettings {
                 properties.load(new StringReader(text));
                 properties.stringPropertyNames().forEach(name -> all.put(name, properties.getProperty(name)));
             }
+        } catch (TextException e) {
+            throw new CommandException(e.getMessage() + ".");
         } catch (NoSuchFileException e) {
             throw new CommandException("there is no file '" + file + "'.");
         } catch (IOException | JsonException | IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package io.slipway.compose.file;
 
+import io.slipway.client.json.JsonValues;
 import io.slipway.yaml.Yaml;
 import io.slipway.yaml.YamlJson;
 import java.util.LinkedHashMap;
@@ -52,6 +53,6 @@ final class Merge {
                         .map(name -> item.get(name).text())
                         .toList()
                         .toString()
-                : YamlJson.write(item, Set.of());
+                : JsonValues.of(YamlJson.value(item, Set.of())).toString();
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.compose.group;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonValues;
 import io.slipway.yaml.Place;
 import io.slipway.yaml.Yaml;
 import io.slipway.yaml.YamlJson;
@@ -63,7 +64,7 @@ final class Draft {
     /** Puts the fields of an app over it: mappings are merged, and all else is replaced. */
     void overlay(Yaml fields) {
         if (!fields.fields().isEmpty()) {
-            json = merged(json, Json.parse(YamlJson.write(fields, YamlJson.WORKLOAD_TEXTS)));
+            json = merged(json, JsonValues.of(YamlJson.value(fields, YamlJson.WORKLOAD_TEXTS)));
             fields.fields().forEach((name, value) -> places.put("/" + name, value.place()));
         }
     }

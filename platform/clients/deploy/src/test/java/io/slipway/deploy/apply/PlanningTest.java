@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonValues;
 import io.slipway.definitions.comparison.Difference;
 import io.slipway.definitions.file.Definition;
 import io.slipway.definitions.file.Template;
@@ -161,7 +162,7 @@ class PlanningTest {
         Yaml read =
                 Template.fill(YamlReader.read(new SourceText("x.yaml", Export.yaml(all))), Map.of("a", "no"), missing);
 
-        assertThat(Difference.between(all, Json.parse(YamlJson.write(read, Set.of()))))
+        assertThat(Difference.between(all, JsonValues.of(YamlJson.value(read, Set.of()))))
                 .isEmpty();
         assertThat(missing).isEmpty();
     }

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
-import io.slipway.runtime.text.JsonLayout;
+import io.slipway.runtime.text.JsonSource;
+import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
 import java.nio.file.Files;
@@ -16,9 +17,9 @@ import java.util.Optional;
  * A JSON file of a package source, with the lines of its values.
  *
  * @param json its content; without fields if the file does not exist
- * @param layout the lines; empty if the file does not exist
+ * @param parsed the lines; empty if the file does not exist
  */
-record JsonFile(Path path, ObjectNode json, Optional<JsonLayout> layout) {
+record JsonFile(Path path, ObjectNode json, Optional<JsonSource> parsed) {
     private static final String SAVE = "correct the JSON";
 
     /** Reads a file. Adds a finding and returns an empty result if it is not a JSON object. */
@@ -31,12 +32,13 @@ record JsonFile(Path path, ObjectNode json, Optional<JsonLayout> layout) {
             return Optional.empty();
         }
         try {
-            JsonLayout layout = JsonLayout.of(new TextReader().read(path));
-            layout.repeats()
-                    .forEach(repeat -> findings.add(
-                            Finding.warning(path, repeat.line(), repeat.inWords(), "remove one of the two")));
-            if (Json.parse(layout.text().text()) instanceof ObjectNode object) {
-                return Optional.of(new JsonFile(path, object, Optional.of(layout)));
+            SourceText text = new TextReader().read(path);
+            JsonSource parsed = JsonSource.parse(text);
+            parsed.duplicates()
+                    .forEach(duplicate -> findings.add(
+                            Finding.warning(path, duplicate.line(), duplicate.inWords(), "remove one of the two")));
+            if (Json.parse(text.text()) instanceof ObjectNode object) {
+                return Optional.of(new JsonFile(path, object, Optional.of(parsed)));
             }
             findings.add(Finding.error(path, 1, "it must be a JSON object", "put the fields into { }"));
         } catch (TextException e) {
@@ -48,11 +50,11 @@ record JsonFile(Path path, ObjectNode json, Optional<JsonLayout> layout) {
     }
 
     boolean exists() {
-        return layout.isPresent();
+        return parsed.isPresent();
     }
 
     /** The line of the value at a path such as {@code /assets/uris}, or of its nearest parent. */
     int line(String at) {
-        return layout.map(lines -> lines.line(at)).orElse(0);
+        return parsed.map(lines -> lines.line(at)).orElse(0);
     }
 }

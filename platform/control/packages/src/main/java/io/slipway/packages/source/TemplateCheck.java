@@ -15,7 +15,7 @@ import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.packages.options.Merging;
 import io.slipway.packages.render.Rendering;
 import io.slipway.packages.render.TracedText;
-import io.slipway.runtime.text.JsonLayout;
+import io.slipway.runtime.text.JsonSource;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ final class TemplateCheck {
         check(given, found);
         findings.addAll(found);
         if (found.stream().anyMatch(finding -> finding.severity() == Finding.Severity.ERROR)) {
-            return; // each further value would only repeat it
+            return; // each further value would only duplicate it
         }
         int tried = 0;
         for (OptionSchema option : options) {
@@ -107,9 +107,9 @@ final class TemplateCheck {
             refused(e, !options.equals(given), found);
             return;
         }
-        JsonLayout layout;
+        JsonSource parsed;
         try {
-            layout = JsonLayout.of(new SourceText(template.toString(), traced.text()));
+            parsed = JsonSource.parse(new SourceText(template.toString(), traced.text()));
         } catch (TextException e) {
             found.add(Finding.error(
                     template,
@@ -118,13 +118,13 @@ final class TemplateCheck {
                     "correct the template; quotes belong around text, not around numbers"));
             return;
         }
-        layout.repeats()
-                .forEach(repeat -> found.add(Finding.warning(
+        parsed.duplicates()
+                .forEach(duplicate -> found.add(Finding.warning(
                         template,
-                        traced.origin(repeat.line()),
-                        "the rendered app has the field " + repeat.path() + " twice; the last one counts",
+                        traced.origin(duplicate.line()),
+                        "the rendered app has the field " + duplicate.path() + " twice; the last one counts",
                         "remove one of the two")));
-        accepted(order, path -> traced.origin(layout.line(path)), found);
+        accepted(order, path -> traced.origin(parsed.line(path)), found);
     }
 
     @FunctionalInterface

@@ -3,6 +3,7 @@ package io.slipway.deploy.apply.source;
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
+import io.slipway.client.json.JsonValues;
 import io.slipway.compose.file.Selection;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.file.Definition;
@@ -98,7 +99,7 @@ final class OneFile {
         }
         Yaml filled = raw;
         if (text.text().contains("${")) {
-            noteIds(Json.parse(YamlJson.write(raw, Set.of())));
+            noteIds(JsonValues.of(YamlJson.value(raw, Set.of())));
             Template.fill(raw, values, missing);
             filled = Template.fill(raw, keeping(missing), new HashSet<>());
         }

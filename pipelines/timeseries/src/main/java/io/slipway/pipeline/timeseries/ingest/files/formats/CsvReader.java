@@ -3,16 +3,13 @@ package io.slipway.pipeline.timeseries.ingest.files.formats;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads comma separated values as in RFC 4180: fields can be quoted, with doubled quotes, and can span lines. An
- * unclosed quote only invalidates its own line, not the rest of the file. Lines that are not UTF-8 are read as
- * Windows-1252, the default of spreadsheets.
+ * unclosed quote only invalidates its own line, not the rest of the file. The input is UTF-8.
  */
 public final class CsvReader implements Closeable {
     /** A quoted field that spans more lines is considered an unclosed quote. */
@@ -25,12 +22,9 @@ public final class CsvReader implements Closeable {
             List<String> fields,
             @Nullable String problem) {}
 
-    private static final Charset ANSI = Charset.forName("windows-1252");
-
     private final LineReader lines;
     private final char separator;
     private final boolean exact;
-    private long linesInAnsi;
     private boolean openEnded;
 
     /**
@@ -47,11 +41,6 @@ public final class CsvReader implements Closeable {
     public static List<String> split(LineReader.Line line, char separator) {
         var fields = new Fields(separator, false);
         return fields.add(line) == null && !fields.insideQuotes ? fields.done() : List.of();
-    }
-
-    /** The number of lines so far that were not UTF-8. */
-    public long linesInAnsi() {
-        return linesInAnsi;
     }
 
     /** Whether the input ended within the last line of the last record, so that the record may not be complete. */
@@ -74,7 +63,6 @@ public final class CsvReader implements Closeable {
                 return unusable(taken, problem);
             }
             if (!fields.insideQuotes) {
-                linesInAnsi += fields.linesInAnsi;
                 openEnded = line.end().isEmpty();
                 return new CsvRecord(first.number(), joined(taken), fields.done(), null);
             }
@@ -128,7 +116,6 @@ public final class CsvReader implements Closeable {
         private final char separator;
         private final boolean exact;
         private boolean insideQuotes;
-        private int linesInAnsi;
         private String lineEnd = "\n";
 
         Fields(char separator, boolean exact) {
@@ -142,13 +129,9 @@ public final class CsvReader implements Closeable {
             if (line.tooLong()) {
                 return "the line is longer than " + LineReader.MAX_LINE + " bytes";
             }
-            String text = line.text(StandardCharsets.UTF_8);
+            String text = line.text();
             if (text == null) {
-                text = line.text(ANSI);
-                linesInAnsi++;
-            }
-            if (text == null) {
-                return "the line is neither UTF-8 nor Windows-1252";
+                return "the line is not UTF-8; save the file as UTF-8, or set encoding, such as windows-1252";
             }
             String problem = insideQuotes ? quoted(text, 0, true) : plain(text, 0);
             lineEnd = exact ? line.end() : lineEnd;

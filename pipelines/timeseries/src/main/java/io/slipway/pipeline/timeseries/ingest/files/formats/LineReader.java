@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -24,11 +24,10 @@ public final class LineReader implements Closeable {
      * @param end the characters that ended it; empty if the input ended there
      */
     public record Line(long number, byte[] bytes, boolean tooLong, String end) {
-        /** The line as text, or null if it does not have this encoding. */
-        @Nullable
-        String text(Charset charset) {
+        /** Returns the line as text, or null if it is not UTF-8. */
+        public @Nullable String text() {
             try {
-                return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+                return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             } catch (CharacterCodingException e) {
                 return null;
             }
@@ -89,7 +88,7 @@ public final class LineReader implements Closeable {
             }
         } while (at == filled && hasMore());
         String end = skip('\r') ? (skip('\n') ? "\r\n" : "\r") : (skip('\n') ? "\n" : "");
-        return new Line(++number, trimmed(line, number), tooLong, end);
+        return new Line(++number, line, tooLong, end);
     }
 
     private boolean skip(char expected) throws IOException {
@@ -105,18 +104,6 @@ public final class LineReader implements Closeable {
             ended = filled == 0;
         }
         return !ended;
-    }
-
-    /** Removes a byte order mark at the start of the input. */
-    private static byte[] trimmed(byte[] line, long number) {
-        int from = number == 1
-                        && line.length >= 3
-                        && (line[0] & 0xFF) == 0xEF
-                        && (line[1] & 0xFF) == 0xBB
-                        && (line[2] & 0xFF) == 0xBF
-                ? 3
-                : 0;
-        return from == 0 ? line : Arrays.copyOfRange(line, from, line.length);
     }
 
     private static boolean isBlank(byte[] line) {

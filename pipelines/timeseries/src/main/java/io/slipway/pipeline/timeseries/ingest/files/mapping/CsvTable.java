@@ -21,7 +21,7 @@ final class CsvTable implements Table {
     /** Whether the last row fits, but the file ends within its line. */
     private boolean mayBeCutOff;
 
-    /** @param in UTF-8, or Windows-1252 in some lines */
+    /** @param in the file in UTF-8 */
     CsvTable(InputStream in, CsvLayout layout) throws IOException {
         this.layout = layout;
         export = Csv.isExport(layout.columns());
@@ -77,11 +77,6 @@ final class CsvTable implements Table {
             }
         }
         return true;
-    }
-
-    @Override
-    public boolean guessesEncoding() {
-        return csv.linesInAnsi() > 0;
     }
 
     @Override

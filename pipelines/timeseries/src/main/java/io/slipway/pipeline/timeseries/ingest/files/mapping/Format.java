@@ -2,8 +2,8 @@ package io.slipway.pipeline.timeseries.ingest.files.mapping;
 
 import io.slipway.pipeline.timeseries.ingest.files.formats.JsonRows;
 import io.slipway.pipeline.timeseries.ingest.files.formats.RowReader;
-import io.slipway.pipeline.timeseries.ingest.files.formats.Unicode;
 import io.slipway.pipeline.timeseries.ingest.files.formats.UnknownFormatException;
+import io.slipway.runtime.text.TextReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,7 +58,7 @@ public final class Format {
      * @throws UnknownFormatException if it clearly has another format
      */
     public RowReader open(InputStream input) throws IOException {
-        BufferedInputStream in = file.encoding == null ? Unicode.utf8(input) : Unicode.utf8(input, file.encoding);
+        BufferedInputStream in = TextReader.toUtf8(input, file.encoding);
         if (JsonRows.isJson(JsonRows.start(in))) {
             return new MappedJson(in, presets, takesPoints, file.text(Options.ROWS));
         }

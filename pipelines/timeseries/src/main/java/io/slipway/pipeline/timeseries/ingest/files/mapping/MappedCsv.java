@@ -93,11 +93,7 @@ final class MappedCsv extends MappedRows {
 
     @Override
     public List<String> remarks() {
-        List<String> all = new ArrayList<>(remarks);
-        if (csv.linesInAnsi() > 0) {
-            all.add(csv.linesInAnsi() + " lines are not UTF-8; they were read as Windows-1252 (\"ANSI\")");
-        }
-        return all;
+        return List.copyOf(remarks);
     }
 
     @Override

@@ -33,7 +33,6 @@ public final class Summary {
     private long repeatedHour;
     private long invalid;
     private String firstInvalid = "";
-    private boolean guessedEncoding;
     private boolean droppedNanos;
     private Collisions.Count collisions = new Collisions.Count(0, 0);
     private long future;
@@ -61,18 +60,13 @@ public final class Summary {
         }
     }
 
-    synchronized void finish(Collisions.Count count, boolean encodingGuessed, boolean nanosDropped) {
+    synchronized void finish(Collisions.Count count, boolean nanosDropped) {
         droppedNanos = nanosDropped;
         collisions = count;
-        guessedEncoding = encodingGuessed;
     }
 
     synchronized boolean droppedNanos() {
         return droppedNanos;
-    }
-
-    synchronized boolean guessedEncoding() {
-        return guessedEncoding;
     }
 
     synchronized Collisions.Count collisions() {

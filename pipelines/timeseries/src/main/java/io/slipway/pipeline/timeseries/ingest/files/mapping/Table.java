@@ -19,11 +19,6 @@ interface Table extends Closeable {
     @Nullable
     TableRow next() throws IOException;
 
-    /** Whether rows so far were not UTF-8, and were taken for Windows-1252. */
-    default boolean guessesEncoding() {
-        return false;
-    }
-
     /** What was unusual about the file, for users. */
     default List<String> remarks() {
         return List.of();

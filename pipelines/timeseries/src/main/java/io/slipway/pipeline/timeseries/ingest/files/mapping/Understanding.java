@@ -64,13 +64,6 @@ public final class Understanding {
     /** What can only be asked after all rows were converted, or null. */
     public @Nullable Question question(Summary summary) {
         Options given = Objects.requireNonNull(mapping).given();
-        if (summary.guessedEncoding() && given.encoding == null) {
-            return new Question(
-                    Options.ENCODING,
-                    "some lines are not UTF-8; which encoding do they have? Spreadsheets in Western languages write "
-                            + Options.ANSI,
-                    List.of(Options.ANSI, "windows-1250", "windows-1251", "gbk", "shift_jis"));
-        }
         if (summary.repeatedHour() > 0) {
             return new Question(
                     Options.REPEATED_HOUR,

@@ -2,9 +2,10 @@ package io.slipway.pipeline.timeseries.ingest.files.mapping;
 
 import io.slipway.pipeline.timeseries.ingest.files.formats.Decompression;
 import io.slipway.pipeline.timeseries.ingest.files.formats.JsonRows;
-import io.slipway.pipeline.timeseries.ingest.files.formats.Unicode;
+import io.slipway.pipeline.timeseries.ingest.files.formats.LineReader;
 import io.slipway.pipeline.timeseries.model.Layouts;
 import io.slipway.pipeline.timeseries.model.Point;
+import io.slipway.runtime.text.TextReader;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A CSV or JSON file, which may be compressed and in UTF-8, UTF-16 or Windows-1252.
+ * A CSV or JSON file, which may be compressed and in any encoding that a byte-order mark or an option names.
  *
  * @param name the name that users know
  * @param bytesRead is set to the position in the file, which is read several times
@@ -34,7 +35,7 @@ public record UserFile(Path path, String name, AtomicLong bytesRead) {
      */
     public Understanding understand(Options given, Instant now, Layouts layouts) throws IOException {
         byte[] start;
-        try (BufferedInputStream in = openCsv(given)) {
+        try (BufferedInputStream in = open(given.encoding)) {
             start = JsonRows.start(in);
         }
         if (new String(start, StandardCharsets.UTF_8).isBlank()) {
@@ -63,7 +64,29 @@ public record UserFile(Path path, String name, AtomicLong bytesRead) {
         return new Shape(Survey.of(table, options.cells, name), options);
     }
 
-    private Shape csv(byte[] start, Options options, Findings findings) throws IOException {
+    /** Returns the number of the first line that is not text in UTF-8, or 0. */
+    private long firstUndecodableLine() throws IOException {
+        try (var lines = new LineReader(open(null))) {
+            for (LineReader.Line line = lines.next(); line != null; line = lines.next()) {
+                String text = line.text();
+                if (!line.tooLong() && (text == null || (line.number() == 1 && text.contains("\0")))) {
+                    return line.number();
+                }
+            }
+            return 0;
+        }
+    }
+
+    private @Nullable Shape csv(byte[] start, Options options, Findings findings) throws IOException {
+        long undecodable = options.encoding == null ? firstUndecodableLine() : 0;
+        if (undecodable > 0) {
+            findings.ask(
+                    Options.ENCODING,
+                    "line " + undecodable + " is not UTF-8; which encoding does the file have? Spreadsheets in Western"
+                            + " languages write windows-1252",
+                    List.of("windows-1252", "windows-1250", "windows-1251", "gbk", "shift_jis", "utf-16le"));
+            return null;
+        }
         CsvLayout layout = CsvLayout.detect(start, options.delimiter, options.header);
         String separator = String.valueOf(layout.separator());
         if (options.header == null && !layout.hasHeader()) {
@@ -74,7 +97,7 @@ public record UserFile(Path path, String name, AtomicLong bytesRead) {
                     List.of("yes", "no"));
         }
         return shape(
-                () -> new CsvTable(openCsv(options), layout),
+                () -> new CsvTable(open(options.encoding), layout),
                 options.with(Options.DELIMITER, separator.replace("\t", "tab"))
                         .with(Options.HEADER, layout.hasHeader() ? "yes" : "no"));
     }
@@ -165,21 +188,15 @@ public record UserFile(Path path, String name, AtomicLong bytesRead) {
                 collisions.add(row, mapping.values().contains(Mapping.EVENTS), converted);
                 points.accept(converted);
             }
-            summary.finish(collisions.count(), table.guessesEncoding(), mapper.dropsNanos());
+            summary.finish(collisions.count(), mapper.dropsNanos());
             return table.remarks();
         }
-    }
-
-    /** The reader of CSV takes lines that are not UTF-8 for Windows-1252, so a file may mix the two. */
-    private BufferedInputStream openCsv(Options options) throws IOException {
-        Charset encoding = options.encoding;
-        return open(encoding != null && encoding.name().equals(Options.ANSI) ? null : encoding);
     }
 
     private BufferedInputStream open(@Nullable Charset encoding) throws IOException {
         bytesRead.set(0);
         InputStream in = Decompression.of(new Counted(Files.newInputStream(path), bytesRead));
-        return encoding == null ? Unicode.utf8(in) : Unicode.utf8(in, encoding);
+        return TextReader.toUtf8(in, encoding);
     }
 
     /** Counts the bytes that were read. */

@@ -114,11 +114,6 @@ final class WideTable implements Table {
     }
 
     @Override
-    public boolean guessesEncoding() {
-        return table.guessesEncoding();
-    }
-
-    @Override
     public List<String> remarks() {
         return table.remarks();
     }

@@ -117,7 +117,9 @@ class CrimeRowsTest {
 
         List<Row> read = all(Format.AUTO.open(new ByteArrayInputStream(bytes.toByteArray())));
 
-        assertThat(read.get(0).parsed()).isEqualTo(new Parsed.Invalid("the line is neither UTF-8 nor Windows-1252"));
+        assertThat(read.get(0).parsed())
+                .isEqualTo(new Parsed.Invalid(
+                        "the line is not UTF-8; save the file as UTF-8, or set encoding, such as windows-1252"));
         assertThat(read.get(0).bytes()).containsExactly('1', 0xC3, 0x81, 0x81);
         assertThat(read.get(1).parsed()).isInstanceOf(Parsed.Valid.class);
     }

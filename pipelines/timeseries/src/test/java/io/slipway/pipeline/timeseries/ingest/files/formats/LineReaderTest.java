@@ -14,7 +14,7 @@ class LineReaderTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 7, 1000})
     void linesDoNotDependOnHowTheBytesArrive(int atOnce) throws IOException {
-        assertThat(lines("\uFEFFone\r\ntwö\r\rfour\n\r\nsix", atOnce))
+        assertThat(lines("one\r\ntwö\r\rfour\n\r\nsix", atOnce))
                 .containsExactly("1 one\r\n", "2 twö\r", "3 \r", "4 four\n", "5 \r\n", "6 six");
         assertThat(lines("one\r", atOnce)).containsExactly("1 one\r");
         assertThat(lines("", atOnce)).isEmpty();
@@ -39,7 +39,7 @@ class LineReaderTest {
         List<String> all = new ArrayList<>();
         try (var reader = new LineReader(slow)) {
             for (var line = reader.nextIncludingBlank(); line != null; line = reader.nextIncludingBlank()) {
-                all.add(line.number() + " " + line.text(UTF_8) + (line.tooLong() ? " cut" : "") + line.end());
+                all.add(line.number() + " " + line.text() + (line.tooLong() ? " cut" : "") + line.end());
             }
         }
         return all;

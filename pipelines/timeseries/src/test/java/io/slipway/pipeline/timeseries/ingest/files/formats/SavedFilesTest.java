@@ -51,9 +51,8 @@ class SavedFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "UTF-8"})
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-8"})
     void readsAllEncodings(String charset) {
-        assertThat(points(PUBLISHED.getBytes(Charset.forName(charset)))).isEqualTo(POINTS);
         assertThat(points(("\uFEFF" + PUBLISHED).getBytes(Charset.forName(charset))))
                 .as("with a byte order mark")
                 .isEqualTo(POINTS);
@@ -123,12 +122,23 @@ class SavedFilesTest {
     }
 
     @Test
+    void readsWindows1252OnlyIfItIsDeclared() throws IOException {
+        byte[] file = "day,Store,a\n1970-01-02,CAF\u00c9,1\n".getBytes(Charset.forName("windows-1252"));
+        String options = "--time day --time-format iso --zone UTC --value a --metric m --tags shop=Store";
+
+        Row refused = Format.mapped(Options.parse(options))
+                .open(new ByteArrayInputStream(file))
+                .next();
+        Row read = Format.mapped(Options.parse(options + " --encoding windows-1252"))
+                .open(new ByteArrayInputStream(file))
+                .next();
+
+        assertThat(refused.parsed()).asString().contains("set encoding, such as windows-1252");
+        assertThat(((Parsed.Valid) read.parsed()).point().tags().get("shop")).isEqualTo("CAF\u00c9");
+    }
+
+    @Test
     void reportsAmbiguousDates() throws IOException {
-        RowReader ansi = read((HEADER + "1,10/18/2015 11:50:00 PM,THEFT,false,0313,003,CAF\u00c9\n")
-                .getBytes(Charset.forName("windows-1252")));
-        assertThat(((Parsed.Valid) ansi.next().parsed()).point().tags().get("location"))
-                .isEqualTo("CAF\u00c9");
-        assertThat(ansi.remarks()).singleElement().asString().contains("1 lines are not UTF-8");
         RowReader unclear =
                 read((HEADER + "1,10/04/2015 23:50,THEFT,false,0313,003,X\n").getBytes(StandardCharsets.UTF_8));
         assertThat(unclear.remarks()).singleElement().asString().contains("with the month first");

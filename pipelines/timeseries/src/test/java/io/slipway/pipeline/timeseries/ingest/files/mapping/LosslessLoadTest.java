@@ -129,10 +129,11 @@ class LosslessLoadTest extends UserFileFixture {
         UserFile file = file(POWER.getBytes(Charset.forName("windows-1251")));
         Files.write(
                 file.path(), "2024-03-26 15:00:00,\u042e\u0433,1\n".getBytes(Charset.forName("windows-1251")), APPEND);
-        Understanding understanding = file.understand(options("zone=UTC"), NOW, Layouts.DEFAULTS);
-        file.read(understanding, summary, points -> {});
 
-        assertThat(understanding.question(summary).option()).isEqualTo("encoding");
+        assertThat(file.understand(options("zone=UTC"), NOW, Layouts.DEFAULTS).questions())
+                .singleElement()
+                .satisfies(question -> assertThat(question.option()).isEqualTo("encoding"))
+                .satisfies(question -> assertThat(question.text()).startsWith("line 4 is not UTF-8"));
     }
 
     @Test

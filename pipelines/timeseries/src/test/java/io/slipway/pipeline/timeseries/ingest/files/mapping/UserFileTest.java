@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class UserFileTest extends UserFileFixture {
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
     void readsEncodings(String charset) throws IOException {
         assertThat(points(POWER.getBytes(Charset.forName(charset)), "zone=UTC"))
                 .containsExactly(
@@ -30,7 +30,8 @@ class UserFileTest extends UserFileFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"gbk, 北京", "shift_jis, 東京", "windows-1251, Москва", "iso-8859-2, Łódź"})
+    @CsvSource({"gbk, 北京", "shift_jis, 東京", "windows-1251, Москва", "iso-8859-2, Łódź", "windows-1252, Größe",
+        "UTF-16LE, Köln"})
     void readsEncodingsThatAreSet(String charset, String site) throws IOException {
         String csv = POWER.replace("Nord", site).replace("Süd", "South");
         String json = "{\"time\":\"2024-03-05T14:30:00Z\",\"site\":\"" + site + "\",\"kw\":1}\n";
