@@ -1,26 +1,19 @@
 package io.slipway.installer.host;
 
-import io.slipway.runtime.loop.Blocking;
+import io.slipway.runtime.process.Subprocess;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
+import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** The machine that the installer runs on. */
 public final class LocalHost implements Host {
-    private static final long AFTER_END_MS = 5_000;
-
     private final String name;
     private final List<String> root;
     private final Map<String, String> environment;
@@ -86,54 +79,23 @@ public final class LocalHost implements Host {
     private Result execute(List<String> words, InputStream in, Duration timeout) {
         List<String> command = new ArrayList<>(root);
         command.addAll(words);
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().putAll(environment);
         try {
-            Process process = builder.start();
-            CompletableFuture<String> out = gather(process.getInputStream());
-            CompletableFuture<String> err = gather(process.getErrorStream());
-            CompletableFuture<Void> fed = CompletableFuture.runAsync(() -> feed(process, in), Blocking.THREADS);
-            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly();
-                throw new HostException(
-                        HostException.Kind.TIMED_OUT,
-                        "a program took longer than " + timeout.toSeconds() + " s",
-                        "increase command-timeout, or check what keeps the machine busy");
-            }
-            fed.get(AFTER_END_MS, TimeUnit.MILLISECONDS);
-            return new Result(
-                    process.exitValue(),
-                    out.get(AFTER_END_MS, TimeUnit.MILLISECONDS),
-                    err.get(AFTER_END_MS, TimeUnit.MILLISECONDS));
-        } catch (IOException | ExecutionException | TimeoutException e) {
+            Subprocess.Result result = Subprocess.of(command)
+                    .environment(variables -> variables.putAll(environment))
+                    .input(in)
+                    .timeout(timeout)
+                    .run();
+            return new Result(result.exitCode(), result.output(), result.errors());
+        } catch (Subprocess.TimedOutException e) {
+            throw new HostException(
+                    HostException.Kind.TIMED_OUT,
+                    "a program took longer than " + timeout.toSeconds() + " s",
+                    "increase command-timeout, or check what keeps the machine busy");
+        } catch (InterruptedIOException e) {
+            throw new HostException(HostException.Kind.BROKEN, "interrupted", "run the command again");
+        } catch (IOException e) {
             throw new HostException(
                     HostException.Kind.BROKEN, "cannot run sh: " + e.getMessage(), "check that sh is installed");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new HostException(HostException.Kind.BROKEN, "interrupted", "run the command again");
-        }
-    }
-
-    private static CompletableFuture<String> gather(InputStream stream) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-                    try (stream) {
-                        stream.transferTo(bytes);
-                    } catch (IOException e) {
-                        // the process has ended; its output so far is used
-                    }
-                    return bytes.toString(StandardCharsets.UTF_8);
-                },
-                Blocking.THREADS);
-    }
-
-    private static void feed(Process process, InputStream in) {
-        try (OutputStream out = process.getOutputStream()) {
-            in.transferTo(out);
-        } catch (IOException e) {
-            // the program did not read all of its input: its exit code tells whether it failed
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.installer.host;
 
+import io.slipway.runtime.text.ShellQuote;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,19 +9,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Quotes text for {@code sh}. Pure. */
+/** Writes and loads scripts for {@code sh}. */
 public final class Shell {
     private Shell() {}
-
-    /** Quotes a text as one word. */
-    public static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
-    }
 
     /** Lines that export these variables. */
     public static String exports(Map<String, String> variables) {
         return variables.entrySet().stream()
-                .map(one -> "export " + one.getKey() + "=" + quoted(one.getValue()) + "\n")
+                .map(one -> "export " + one.getKey() + "=" + ShellQuote.always(one.getValue()) + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.slipway.installer.host.Shell;
 import io.slipway.installer.release.ReleaseArchive;
+import io.slipway.runtime.text.ShellQuote;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.List;
@@ -51,8 +52,8 @@ public record CloudInit(JoinOrder order, ReleaseArchive release, URI url) {
                         .map(home -> Shell.exports(Map.of("JAVA_HOME", home)))
                         .orElse("")
                 + "folder=" + FOLDER
-                + "\nurl=" + Shell.quoted(url.toString())
-                + "\nname=" + Shell.quoted(String.valueOf(release.file().getFileName()))
+                + "\nurl=" + ShellQuote.always(url.toString())
+                + "\nname=" + ShellQuote.always(String.valueOf(release.file().getFileName()))
                 + "\ndigest=" + release.id().archive() + "\n"
                 + Shell.script(CloudInit.class, "join.sh");
     }

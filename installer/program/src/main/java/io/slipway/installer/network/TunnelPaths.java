@@ -5,12 +5,12 @@ import io.slipway.installer.fleet.Outcome;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
-import io.slipway.installer.host.Shell;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.NetworkSettings;
 import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.preflight.Probes;
 import io.slipway.installer.probe.DatagramProbe;
+import io.slipway.runtime.text.ShellQuote;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -142,7 +142,7 @@ record TunnelPaths(Fleet fleet, String clusterName, Map<HostSpec, Facts> facts, 
     private Facts send(HostSpec spec, Host host, List<HostSpec> targets) {
         String peers = targets.stream().map(to -> address(spec, to)).collect(Collectors.joining(" "));
         Result result = host.run(
-                "peers=" + Shell.quoted(peers) + "\n" + (port == NetworkSettings.VXLAN_PORT ? MARKED : "")
+                "peers=" + ShellQuote.always(peers) + "\n" + (port == NetworkSettings.VXLAN_PORT ? MARKED : "")
                         + probe(spec, Probes.place(host, clusterName, DatagramProbe.class)) + " send " + spec.address()
                         + " " + port + " " + mtu + " $peers </dev/null || exit\n" + ROUTES,
                 TIMEOUT);
@@ -153,7 +153,7 @@ record TunnelPaths(Fleet fleet, String clusterName, Map<HostSpec, Facts> facts, 
     }
 
     private String probe(HostSpec host, String folder) {
-        return Shell.quoted(of(host).javaHomes().get(0) + "/bin/java")
+        return ShellQuote.always(of(host).javaHomes().get(0) + "/bin/java")
                 + " -Xint -XX:+UseSerialGC -XX:-UsePerfData -Xmx32m -cp " + folder + " "
                 + DatagramProbe.class.getName();
     }

@@ -8,6 +8,7 @@ import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.plan.BundledJava;
 import io.slipway.runtime.jdk.JavaAdvice;
+import io.slipway.runtime.text.ShellQuote;
 import io.slipway.runtime.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,12 +58,12 @@ public record Facts(Map<String, List<String>> values, Duration skew) {
 
     private static String program(Inventory inventory) {
         String others = inventory.hosts().stream().map(HostSpec::address).collect(Collectors.joining(" "));
-        return "others=" + Shell.quoted(others) + "\nfolders=" + Shell.quoted(FOLDERS) + "\ndetect="
-                + Shell.quoted(inventory.ipDetect().orElse("")) + "\njava_home="
-                + Shell.quoted(inventory.javaHome().orElse("")) + "\nengine="
+        return "others=" + ShellQuote.always(others) + "\nfolders=" + ShellQuote.always(FOLDERS) + "\ndetect="
+                + ShellQuote.always(inventory.ipDetect().orElse("")) + "\njava_home="
+                + ShellQuote.always(inventory.javaHome().orElse("")) + "\nengine="
                 + (inventory.docker().isPresent() ? "yes" : "") + "\nproxy="
-                + Shell.quoted(Shell.exports(inventory.proxyVariables(List.of()))) + "\nprograms="
-                + Shell.quoted(ProgramChecks.names()) + "\n"
+                + ShellQuote.always(Shell.exports(inventory.proxyVariables(List.of()))) + "\nprograms="
+                + ShellQuote.always(ProgramChecks.names()) + "\n"
                 + Shell.script(Facts.class, "facts.sh");
     }
 

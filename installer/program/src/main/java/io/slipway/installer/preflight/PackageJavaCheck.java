@@ -9,6 +9,7 @@ import io.slipway.installer.inventory.Inventory;
 import io.slipway.runtime.jdk.JavaAdvice;
 import io.slipway.runtime.jdk.JavaBuild;
 import io.slipway.runtime.jdk.JavaSource;
+import io.slipway.runtime.text.ShellQuote;
 import io.slipway.settings.AgentKeys;
 import java.net.URI;
 import java.time.Duration;
@@ -63,8 +64,8 @@ record PackageJavaCheck(Fleet fleet, Inventory inventory, Map<HostSpec, Facts> f
 
     private String program(URI index, JavaBuild build) {
 
-        return "index=" + Shell.quoted(index.getScheme().equals("file") ? index.getPath() : index.toString())
-                + "\narchive=" + Shell.quoted(build.filePattern())
+        return "index=" + ShellQuote.always(index.getScheme().equals("file") ? index.getPath() : index.toString())
+                + "\narchive=" + ShellQuote.always(build.filePattern())
                 + "\nunset http_proxy https_proxy\n" + Shell.exports(inventory.proxyVariables(List.of())) + LOOK_UP;
     }
 

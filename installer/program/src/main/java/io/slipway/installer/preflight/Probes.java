@@ -3,7 +3,7 @@ package io.slipway.installer.preflight;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
-import io.slipway.installer.host.Shell;
+import io.slipway.runtime.text.ShellQuote;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Objects;
@@ -69,7 +69,7 @@ public final class Probes {
     /** Stops and removes all probes of the cluster on this host. */
     public static void end(Host host, String clusterName) {
         String own = template(clusterName).replace("/tmp/", "").replace("XXXXXX", "??????");
-        Result result = host.run("own=" + Shell.quoted(own) + "\n" + END, TIMEOUT);
+        Result result = host.run("own=" + ShellQuote.always(own) + "\n" + END, TIMEOUT);
         if (!result.ok()) {
             throw new HostException(
                     HostException.Kind.FAILED,

@@ -5,11 +5,11 @@ import io.slipway.installer.fleet.Outcome;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
-import io.slipway.installer.host.Shell;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Ports;
 import io.slipway.installer.probe.Probe;
+import io.slipway.runtime.text.ShellQuote;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -153,7 +153,7 @@ final class Reachability {
         String folder = Objects.requireNonNull(listeners.get(spec)).folder();
         Result result = host.run(
                 java(spec) + folder + " " + Probe.class.getName() + " reach "
-                        + places.stream().map(Shell::quoted).collect(Collectors.joining(" ")),
+                        + ShellQuote.always(places),
                 TIMEOUT);
         if (!result.ok()) {
             throw failed(result);

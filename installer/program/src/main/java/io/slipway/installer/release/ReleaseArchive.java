@@ -4,6 +4,7 @@ import io.slipway.installer.plan.BundledJava;
 import io.slipway.installer.plan.ReleaseId;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.process.Subprocess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -185,24 +185,13 @@ public record ReleaseArchive(Path file, ReleaseId id) {
 
     private static void run(List<String> command, OutputStream to) {
         try {
-            Path errors = Files.createTempFile("slipway-tar", ".err");
-            Process process = new ProcessBuilder(new ArrayList<>(command))
-                    .redirectError(errors.toFile())
-                    .start();
-            process.getOutputStream().close();
-            process.getInputStream().transferTo(to);
-            int code = process.waitFor();
-            String text = Files.readString(errors);
-            Files.delete(errors);
-            if (code != 0) {
+            Subprocess.Result tar = Subprocess.of(command).run(output -> output.transferTo(to));
+            if (!tar.ok()) {
                 throw new ReleaseException(
-                        String.join(" ", command) + " failed: " + text.strip().toLowerCase(Locale.ROOT));
+                        String.join(" ", command) + " failed: " + tar.errors().strip().toLowerCase(Locale.ROOT));
             }
         } catch (IOException e) {
             throw new ReleaseException("cannot run tar, or save its output: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ReleaseException("interrupted while running tar");
         }
     }
 }

@@ -3,11 +3,11 @@ package io.slipway.installer.rollout;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
-import io.slipway.installer.host.Shell;
 import io.slipway.installer.plan.Node;
 import io.slipway.installer.preflight.Probes;
 import io.slipway.installer.probe.FileTransfer;
 import io.slipway.installer.steps.HostSteps;
+import io.slipway.runtime.text.ShellQuote;
 import java.time.Duration;
 
 /**
@@ -33,7 +33,7 @@ record ArchiveServer(String address, int port, String token, String folder, Stri
         Result started = host.run(
                 "cd " + folder + "; printf '%s\\n' " + token + " | nohup " + java(node, folder) + " offer "
                         + SECONDS_MAX
-                        + " " + Shell.quoted(archive) + " " + port + " 0 >out 2>err & pid=$!\n"
+                        + " " + ShellQuote.always(archive) + " " + port + " 0 >out 2>err & pid=$!\n"
                         + "i=0; while [ $i -lt 100 ] && ! grep -q '" + OFFERING + "' out 2>/dev/null; do\n"
                         + "sleep 0.1; i=$((i+1)); done\n"
                         + "grep '" + OFFERING + "' out || { cat err >&2; kill $pid; exit 1; }\necho $pid",
@@ -68,7 +68,7 @@ record ArchiveServer(String address, int port, String token, String folder, Stri
     }
 
     private static String java(Node node, String folder) {
-        return Shell.quoted(node.javaHome() + "/bin/java")
+        return ShellQuote.always(node.javaHome() + "/bin/java")
                 + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -Xmx64m -cp " + folder + " "
                 + FileTransfer.class.getName();
     }

@@ -10,6 +10,7 @@ import io.slipway.installer.preflight.Finding;
 import io.slipway.installer.preflight.Probes;
 import io.slipway.installer.preflight.Severity;
 import io.slipway.installer.probe.Probe;
+import io.slipway.runtime.text.ShellQuote;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,14 +45,14 @@ record NetworkPaths(Inventory inventory, List<Node> nodes, Map<String, String> p
         if (!inventory.dns() && places.isEmpty()) {
             return List.of();
         }
-        String folder = Shell.quoted(Probes.place(host, inventory.clusterName(), Probe.class));
+        String folder = ShellQuote.always(Probes.place(host, inventory.clusterName(), Probe.class));
         Result result = host.run(
                 "probe=" + folder + "\ntrap 'rm -rf \"$probe\"' EXIT\n"
                         + "reach() { prefix=$1; shift; $prefix " + Postflight.java(node) + " -cp \"$probe\" "
                         + Probe.class.getName() + " reach \"$@\"; }\n"
-                        + "from_host=" + Shell.quoted(inventory.dns() ? String.join(" ", servers) : "")
+                        + "from_host=" + ShellQuote.always(inventory.dns() ? String.join(" ", servers) : "")
                         + "\nfrom_container="
-                        + Shell.quoted(String.join(" ", places)) + "\n" + Shell.script(NetworkPaths.class, "paths.sh"),
+                        + ShellQuote.always(String.join(" ", places)) + "\n" + Shell.script(NetworkPaths.class, "paths.sh"),
                 LIMIT);
         return findings(node.spec(), result.ok() ? result.out() : "skipped " + result.text());
     }

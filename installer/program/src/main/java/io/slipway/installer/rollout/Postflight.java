@@ -9,7 +9,6 @@ import io.slipway.installer.fleet.Fleet;
 import io.slipway.installer.fleet.Outcome;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.Result;
-import io.slipway.installer.host.Shell;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Role;
@@ -19,6 +18,7 @@ import io.slipway.installer.preflight.Finding;
 import io.slipway.installer.preflight.Severity;
 import io.slipway.installer.probe.Probe;
 import io.slipway.runtime.text.Format;
+import io.slipway.runtime.text.ShellQuote;
 import io.slipway.runtime.time.Clock;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -322,7 +322,7 @@ public final class Postflight {
     /** The command that starts a small Java program on a host. */
     static String java(Node node) {
         String home = node.javaHome().isEmpty() ? Layout.CURRENT + "/jre" : node.javaHome();
-        return Shell.quoted(home + "/bin/java") + " -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx32m";
+        return ShellQuote.always(home + "/bin/java") + " -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx32m";
     }
 
     /** What was not reachable; empty if everything was. */
@@ -330,7 +330,7 @@ public final class Postflight {
         Result result = host.run(
                 java(node) + " -cp "
                         + Layout.CURRENT + "/lib/installer/slipway-installer-*.jar " + Probe.class.getName() + " reach "
-                        + places.stream().map(Shell::quoted).collect(Collectors.joining(" ")),
+                        + ShellQuote.always(places),
                 HOST_LIMIT);
         if (!result.ok()) {
             return result.text();

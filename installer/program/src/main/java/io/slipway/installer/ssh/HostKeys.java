@@ -1,7 +1,7 @@
 package io.slipway.installer.ssh;
 
-import io.slipway.installer.host.Shell;
 import io.slipway.installer.inventory.SshSettings;
+import io.slipway.runtime.text.ShellQuote;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.file.Files;
@@ -131,7 +131,7 @@ final class HostKeys extends KnownHostsServerKeyVerifier implements SessionListe
                                 + " differs from the one in " + getPath() + " (" + KeyUtils.getFingerPrint(expected)
                                 + ")",
                         "find out why it changed; if the machine was replaced: ssh-keygen -f "
-                                + Shell.quoted(
+                                + ShellQuote.always(
                                         getPath().toAbsolutePath().normalize().toString()) + " -R "
                                 + entryOf(machine(session))));
         return false;
@@ -141,7 +141,7 @@ final class HostKeys extends KnownHostsServerKeyVerifier implements SessionListe
     private static String entryOf(SshdSocketAddress machine) {
         return machine.getPort() == SshSettings.DEFAULTS.port()
                 ? machine.getHostName()
-                : Shell.quoted("[" + machine.getHostName() + "]:" + machine.getPort());
+                : ShellQuote.always("[" + machine.getHostName() + "]:" + machine.getPort());
     }
 
     private static SshdSocketAddress machine(ClientSession session) {

@@ -3,8 +3,8 @@ package io.slipway.installer.ssh;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
-import io.slipway.installer.host.Shell;
 import io.slipway.installer.inventory.SshSettings;
+import io.slipway.runtime.text.ShellQuote;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -91,7 +91,7 @@ final class SshHost implements Host {
 
     @Override
     public Result send(String program, InputStream content, Duration timeout) {
-        return execute(root + "sh -c " + Shell.quoted(program), content, timeout);
+        return execute(root + "sh -c " + ShellQuote.always(program), content, timeout);
     }
 
     private static InputStream bytes(String text) {

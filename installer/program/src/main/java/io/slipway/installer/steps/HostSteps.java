@@ -3,12 +3,12 @@ package io.slipway.installer.steps;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
-import io.slipway.installer.host.Shell;
 import io.slipway.installer.plan.Item;
 import io.slipway.installer.plan.Layout;
 import io.slipway.installer.plan.ObservedState;
 import io.slipway.installer.plan.Planner;
 import io.slipway.installer.plan.Step;
+import io.slipway.runtime.text.ShellQuote;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -131,7 +131,7 @@ public final class HostSteps {
                     .append("\n} >&2 || exit $?\nthere=$(")
                     .append(item.look());
             text.append(")\nprintf '%s\\n' \"$there\"\n[ \"$there\" = ")
-                    .append(Shell.quoted(item.fingerprint()))
+                    .append(ShellQuote.always(item.fingerprint()))
                     .append(" ] || exit 1\n");
         }
         Result result = host.run(scripts.changing(text.toString()), timeout);
@@ -262,7 +262,7 @@ public final class HostSteps {
      */
     public Optional<String> refusal(String role, Optional<String> settings, String release, String javaHome) {
         Result result = host.run(
-                scripts.plain("check_settings " + role + " " + Shell.quoted(release) + " " + Shell.quoted(javaHome)
+                scripts.plain("check_settings " + role + " " + ShellQuote.always(release) + " " + ShellQuote.always(javaHome)
                         + " <<'END'\n" + settings.map(Item::base64).orElse("") + "END"),
                 timeout);
         if (!result.ok()) {

@@ -2,7 +2,7 @@ package io.slipway.installer.steps;
 
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.Result;
-import io.slipway.installer.host.Shell;
+import io.slipway.runtime.text.ShellQuote;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.List;
@@ -91,7 +91,7 @@ public record RestoreSteps(Host host, Duration timeout) {
 
     private static String call(String... words) {
         return Scripts.text("restore.sh") + "\n"
-                + Stream.of(words).map(Shell::quoted).collect(Collectors.joining(" "));
+                + Stream.of(words).map(ShellQuote::always).collect(Collectors.joining(" "));
     }
 
     private String run(String what, String script) {

@@ -1,6 +1,7 @@
 package io.slipway.installer.steps;
 
 import io.slipway.installer.host.Shell;
+import io.slipway.runtime.text.ShellQuote;
 import java.time.Duration;
 
 /**
@@ -12,7 +13,7 @@ import java.time.Duration;
 record Scripts(String root, Duration timeout) {
     /** A script that can run beside any other. */
     String plain(String commands) {
-        return "R=" + Shell.quoted(root) + "\n" + text("steps.sh") + "\n" + commands + "\n";
+        return "R=" + ShellQuote.always(root) + "\n" + text("steps.sh") + "\n" + commands + "\n";
     }
 
     /** A script that reads the host once no other changes it. */

@@ -3,7 +3,7 @@ package io.slipway.installer.steps;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
-import io.slipway.installer.host.Shell;
+import io.slipway.runtime.text.ShellQuote;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,7 +37,7 @@ public record TeamSteps(Host host, String cluster) {
 
     private String run(String... words) {
         String call = Stream.concat(Stream.of("only_in", cluster), Stream.of(words))
-                .map(Shell::quoted)
+                .map(ShellQuote::always)
                 .collect(Collectors.joining(" "));
         Result result = host.run(new Scripts("", TIMEOUT).plain(Scripts.text("team.sh") + "\n" + call), TIMEOUT);
         if (!result.ok()) {

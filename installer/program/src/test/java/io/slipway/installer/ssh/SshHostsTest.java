@@ -202,7 +202,7 @@ class SshHostsTest {
             assertThat(result).isEqualTo(new Result(3, "out\n", "err\n"));
             Path target = folder.resolve("with 'quotes'");
             Result sent = host.send(
-                    "cat >" + io.slipway.installer.host.Shell.quoted(target.toString()),
+                    "cat >" + io.slipway.installer.host.ShellQuote.always(target.toString()),
                     new ByteArrayInputStream(large),
                     TIMEOUT);
             assertThat(sent.ok()).isTrue();

@@ -2,6 +2,7 @@ package io.slipway.agent.backup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.json.JsonCodec;
+import io.slipway.runtime.text.ShellQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -113,9 +114,9 @@ record Restic(ResticShell shell) {
         List<String> options = new ArrayList<>(files.resticOptions());
         options.add(parent.map(id -> "--parent=" + id).orElse("--force"));
         String script = passScript(
-                ResticShell.quoted(files.findArguments()),
+                ShellQuote.always(files.findArguments()),
                 LINUX ? "-printf '%i %s %C@\\n'" : "-exec stat -f '%i %z %Fc' {} +",
-                ResticShell.quoted(files.parents()),
+                ShellQuote.always(files.parents()),
                 LINUX ? "stat -c %u:%g:%a" : "stat -f %u:%g:%Lp");
         ResticShell.Result result = shell.run(files.folder(), script, options);
         Summary summary =

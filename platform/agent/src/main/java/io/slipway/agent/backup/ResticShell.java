@@ -5,6 +5,7 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.mesosapi.agent.BackupCalls;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.text.ShellQuote;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -100,12 +101,12 @@ final class ResticShell implements AutoCloseable {
         for (String name : List.of("out", "errors", "before", "after")) {
             Files.createFile(scratch.resolve(name));
         }
-        String handBack = "chown -fR --from=0 --reference=\"$scratch\" " + quoted(handedBack);
+        String handBack = "chown -fR --from=0 --reference=\"$scratch\" " + ShellQuote.always(handedBack);
         Files.writeString(
                 scratch.resolve("settings"),
                 variables(machine, repository)
                         + function(machine, repository.location(), cache)
-                        + (asRoot.isPresent() ? "trap " + quoted(List.of(handBack)) + " EXIT\n" : ""));
+                        + (asRoot.isPresent() ? "trap " + ShellQuote.always(handBack) + " EXIT\n" : ""));
     }
 
     private String variables(Machine machine, BackupCalls.Repository repository) {
@@ -123,7 +124,7 @@ final class ResticShell implements AutoCloseable {
         }
         StringBuilder text =
                 new StringBuilder("unset RESTIC_PASSWORD_FILE RESTIC_PASSWORD_COMMAND RESTIC_REPOSITORY_FILE\n");
-        all.forEach((name, value) -> text.append("export " + name + "=" + quoted(List.of(value)) + "\n"));
+        all.forEach((name, value) -> text.append("export " + name + "=" + ShellQuote.always(value) + "\n"));
         return text.toString();
     }
 
@@ -136,13 +137,7 @@ final class ResticShell implements AutoCloseable {
         if (!location.authorities().isEmpty()) {
             words.add("--cacert=" + Files.writeString(scratch.resolve("authorities.pem"), location.authorities()));
         }
-        return "restic() { " + quoted(words) + " \"$@\"; }\n";
-    }
-
-    static String quoted(List<String> words) {
-        return words.stream()
-                .map(word -> "'" + word.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
+        return "restic() { " + ShellQuote.always(words) + " \"$@\"; }\n";
     }
 
     /** Runs restic alone. */
@@ -161,7 +156,7 @@ final class ResticShell implements AutoCloseable {
     }
 
     private Result once(Path folder, String script, List<String> arguments) throws IOException {
-        String enter = "cd " + quoted(List.of(folder.toString())) + " || exit 1\nexport PWD\n";
+        String enter = "cd " + ShellQuote.always(folder.toString()) + " || exit 1\nexport PWD\n";
         List<String> command = new ArrayList<>(List.of("sh", "-c", START + enter + script, scratch.toString()));
         command.addAll(arguments);
         FileTools.Exit exit = tools.read(folder, command, OutputStream.nullOutputStream());

@@ -2,17 +2,19 @@ package io.slipway.agent.check;
 
 import io.slipway.agent.container.Container;
 import io.slipway.runtime.loop.Blocking;
+import io.slipway.runtime.process.Subprocess;
 import io.slipway.runtime.web.ServerCheck;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
@@ -100,7 +102,7 @@ public record TeamReach(
 
     /** The real user stays root, so that the team's processes cannot trace the trial and forge its result. */
     private static boolean connectsAs(int uid, InetSocketAddress address) {
-        ProcessBuilder builder = new ProcessBuilder(
+        Subprocess trial = Subprocess.of(
                         "/usr/bin/env",
                         "-i",
                         "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
@@ -112,20 +114,13 @@ public record TeamReach(
                         "exec 3<>\"/dev/tcp/$0/$1\"",
                         address.getAddress().getHostAddress(),
                         String.valueOf(address.getPort()))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+                .timeout(Duration.ofMillis(CONNECT_MS));
         try {
-            Process trial = builder.start();
-            try {
-                return trial.waitFor(CONNECT_MS, TimeUnit.MILLISECONDS) && trial.exitValue() == 0;
-            } finally {
-                trial.destroyForcibly();
-            }
+            return trial.run().ok();
+        } catch (Subprocess.TimedOutException | InterruptedIOException e) {
+            return false;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot try a connection as the team's user", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 }

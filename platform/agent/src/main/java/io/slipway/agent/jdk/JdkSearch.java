@@ -1,12 +1,14 @@
 package io.slipway.agent.jdk;
 
 import io.slipway.runtime.jdk.JdkCopy;
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -190,22 +191,16 @@ public final class JdkSearch {
     }
 
     private static Optional<String> printedSettings(Path java) {
-        ProcessBuilder builder = new ProcessBuilder(java.toString(), "-XshowSettings:properties", "-version");
-        builder.redirectErrorStream(true);
-        builder.environment().remove("JAVA_TOOL_OPTIONS");
-        builder.environment().remove("JAVA_HOME"); // a stub in that folder would call itself for ever
         try {
-            Process process = builder.start();
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                return Optional.empty();
-            }
-            return Optional.of(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            return Optional.of(Subprocess.of(java.toString(), "-XshowSettings:properties", "-version")
+                    .environment(variables -> variables.remove("JAVA_TOOL_OPTIONS"))
+                    .environment(variables -> variables.remove("JAVA_HOME")) // a stub there would call itself for ever
+                    .mergeErrors()
+                    .timeout(Duration.ofSeconds(TIMEOUT_SECONDS))
+                    .run()
+                    .output());
         } catch (IOException e) {
             return Optional.empty(); // the caller reports it
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
         }
     }
 }

@@ -1,8 +1,9 @@
 package io.slipway.agent.machine;
 
+import io.slipway.runtime.loop.Blocking;
+import io.slipway.runtime.process.Subprocess;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,9 +12,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionException;
 
 /**
  * The disk space that folders take, by {@code du}: the JDK only knows the lengths of files, and those of Kafka are
@@ -52,28 +52,25 @@ public final class FolderSizes {
         if (!Files.exists(folder)) {
             return CompletableFuture.completedFuture(new Size(0, true, clock.now()));
         }
+        return CompletableFuture.supplyAsync(() -> du(folder, without), Blocking.THREADS);
+    }
+
+    private Size du(Path folder, List<Path> without) {
         try {
             List<String> command = new ArrayList<>(List.of("du", "-skx"));
             without.forEach(file -> command.add("--exclude=" + folder.getFileName() + "/" + file.getFileName()));
             command.add(folder.toRealPath().toString());
-            Process du = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return du.onExit()
-                    .orTimeout(LIMIT_MINUTES, TimeUnit.MINUTES)
-                    .thenApply(this::result)
-                    .whenComplete((size, failure) -> du.destroyForcibly());
-        } catch (IOException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    private Size result(Process du) {
-        try (Scanner output = new Scanner(du.getInputStream(), StandardCharsets.UTF_8)) {
-            if (!output.hasNextLong()) {
-                throw new IllegalStateException("du has ended with exit code " + du.exitValue() + " and no size");
+            Subprocess.Result du = Subprocess.of(command)
+                    .timeout(Duration.ofMinutes(LIMIT_MINUTES))
+                    .outputLimit(1024)
+                    .run();
+            String kib = du.output().split("\\s", 2)[0];
+            if (!kib.matches("[0-9]+")) {
+                throw new IllegalStateException("du has ended with exit code " + du.exitCode() + " and no size");
             }
-            return new Size(output.nextLong() * 1024, du.exitValue() == 0, clock.now());
+            return new Size(Long.parseLong(kib) * 1024, du.ok(), clock.now());
+        } catch (IOException e) {
+            throw new CompletionException(e);
         }
     }
 }

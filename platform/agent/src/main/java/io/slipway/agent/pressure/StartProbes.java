@@ -1,16 +1,16 @@
 package io.slipway.agent.pressure;
 
 import io.slipway.mesosapi.agent.FromAgent.Pressure;
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.InterruptedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -74,26 +74,19 @@ public record StartProbes(List<Path> folders, Path shell, Supplier<Optional<Stri
 
     /** Java has no call for this. A system whose {@code stat} has other options gives no counts. */
     private Inodes countInodes() throws IOException {
-        Process stat = new ProcessBuilder(
+        Subprocess stat = Subprocess.of(
                         shell.toString(),
                         "-c",
                         "PATH=/usr/bin:/bin; exec stat -f -c '%d %c' \"$0\"",
                         folders.get(0).toAbsolutePath().toString())
-                .redirectErrorStream(true)
-                .start();
-        try (InputStream output = stat.getInputStream()) {
-            if (!stat.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                return Inodes.UNKNOWN;
-            }
-            Matcher counts = COUNTS.matcher(new String(output.readAllBytes(), StandardCharsets.UTF_8));
+                .timeout(Duration.ofSeconds(PATIENCE_SECONDS));
+        try {
+            Matcher counts = COUNTS.matcher(stat.run().output());
             return counts.matches()
                     ? new Inodes(Long.parseLong(counts.group(1)), Long.parseLong(counts.group(2)))
                     : Inodes.UNKNOWN;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        } catch (Subprocess.TimedOutException | InterruptedIOException e) {
             return Inodes.UNKNOWN;
-        } finally {
-            stat.destroyForcibly();
         }
     }
 }

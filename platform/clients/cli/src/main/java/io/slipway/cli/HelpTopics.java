@@ -3,6 +3,7 @@ package io.slipway.cli;
 import io.slipway.cli.command.CommandErrors;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -103,15 +104,10 @@ record HelpTopics(Context context, Path folder) {
     }
 
     private void print(Path text) throws IOException {
-        if (context.terminal().screen()) {
-            Process pager = new ProcessBuilder("sh", "-c", PAGER)
-                    .inheritIO()
-                    .redirectInput(text.toFile())
-                    .start();
-            if (pager.onExit().join().exitValue() == 0) {
-                return;
-            }
+        String content = Files.readString(text);
+        Subprocess pager = Subprocess.of("sh", "-c", PAGER).input(content).inheritOutput();
+        if (!context.terminal().screen() || !pager.run().ok()) {
+            context.terminal().line(content);
         }
-        context.terminal().line(Files.readString(text));
     }
 }

@@ -1,14 +1,13 @@
 package io.slipway.testcontainers;
 
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -39,45 +38,21 @@ record Distribution(Path folder) {
         List<String> command =
                 new ArrayList<>(List.of("sh", folder.resolve("bin/slipway").toString()));
         command.addAll(words);
-        ProcessBuilder builder = new ProcessBuilder(command);
-        Map<String, String> variables = builder.environment();
-        variables.remove("SLIPWAY_TOKEN"); // a build has one for a real cluster
-        variables.put("SLIPWAY_URL", cluster.toString());
-        variables.put("JAVA_HOME", System.getProperty("java.home"));
         try {
-            Path out = Files.createTempFile("slipway", ".out");
-            Path err = Files.createTempFile("slipway", ".err");
-            try {
-                int exitCode = await(builder.redirectOutput(out.toFile())
-                        .redirectError(err.toFile())
-                        .start());
-                if (exitCode != 0) {
-                    throw new IllegalStateException("'slipway %s' ended with exit code %d:%n%s%s"
-                            .formatted(String.join(" ", words), exitCode, text(out), text(err)));
-                }
-                return text(out);
-            } finally {
-                Files.delete(out);
-                Files.delete(err);
+            Subprocess.Result result = Subprocess.of(command)
+                    .environment(variables -> {
+                        variables.remove("SLIPWAY_TOKEN"); // a build has one for a real cluster
+                        variables.put("SLIPWAY_URL", cluster.toString());
+                        variables.put("JAVA_HOME", System.getProperty("java.home"));
+                    })
+                    .run();
+            if (!result.ok()) {
+                throw new IllegalStateException("'slipway %s' ended with exit code %d:%n%s%s"
+                        .formatted(String.join(" ", words), result.exitCode(), result.output(), result.errors()));
             }
+            return result.output();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot run " + command, e);
         }
-    }
-
-    private static int await(Process process) throws IOException {
-        try {
-            process.getOutputStream().close();
-            return process.waitFor();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for slipway", e);
-        } finally {
-            process.destroy();
-        }
-    }
-
-    private static String text(Path file) throws IOException {
-        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 }

@@ -1,14 +1,16 @@
 package io.slipway.node.process;
 
+import io.slipway.runtime.process.Subprocess;
 import java.io.File;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,29 +83,22 @@ public final class SystemdNotifier {
                 new ArrayList<>(List.of("sh", "-c", SCRIPT, program.get().toString()));
         command.addAll(List.of(assignments));
         try {
-            ProcessBuilder builder = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-            builder.environment().putAll(environment);
-            Process process = builder.start();
-            if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                LOG.warn(
-                        "{} did not exit within {} s; systemd may not have received {}",
-                        PROGRAM,
-                        LIMIT_SECONDS,
-                        assignments);
-            } else if (process.exitValue() != 0) {
+            int exitCode = Subprocess.of(command)
+                    .environment(variables -> variables.putAll(environment))
+                    .timeout(Duration.ofSeconds(LIMIT_SECONDS))
+                    .run()
+                    .exitCode();
+            if (exitCode != 0) {
                 LOG.warn(
                         "{} exited with {}; systemd may not have received {}",
                         program.get(),
-                        process.exitValue(),
+                        exitCode,
                         String.join(" ", assignments));
             }
+        } catch (Subprocess.TimedOutException | InterruptedIOException e) {
+            LOG.warn("{} has not ended in time; systemd may not have received {}", PROGRAM, List.of(assignments));
         } catch (IOException e) {
             LOG.warn("{} cannot be run; systemd has not received {}", program.get(), String.join(" ", assignments), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

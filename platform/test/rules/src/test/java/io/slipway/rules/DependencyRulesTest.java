@@ -124,7 +124,7 @@ class DependencyRulesTest {
             may("pipeline.timeseries", "universe.discovery runtime"),
             may("pipeline.batch", "pipeline.timeseries runtime"),
             may("client", "http runtime resources " + API),
-            may("testcontainers", "client http"),
+            may("testcontainers", "client http runtime"),
             may("installer", "cli deploy definitions client backups certificates settings yaml http json runtime"),
             may(
                     "cli",
@@ -377,6 +377,19 @@ class DependencyRulesTest {
                 "java.nio.file.Files.move.*|java.io.File.renameTo.*",
                 "WholeFile|FileTree|Checkpoints|ForeignFiles|StagedVolume|DataMarkers|SingleFile");
         onlyFrom("java.nio.file.StandardCopyOption.ATOMIC_MOVE", "WholeFile");
+    }
+
+    @Test
+    void programsThatEndAreRunBySubprocess() {
+        String supervisors = "Supervisor|ContainerCommand|ProcessContainerizer|ProcessExec|PseudoTerminal"
+                + "|SecretVariables|Systemd|DelegatedScope|EnginePause|StopSignals";
+        String daemons = "HaProxy|Keepalived|postgresql.Programs|registry.Distribution|ClusterProcess|ClientTrainingRun"
+                + "|LaterBuild|WebBrowser";
+        // These two copy volumes and artefacts, and report progress or take input while the program runs.
+        String copiers = "OwnTools|UserCopy";
+        onlyFrom(
+                "java.lang.ProcessBuilder.(<init>|start).*|java.lang.Runtime.exec.*",
+                String.join("|", "Subprocess", supervisors, daemons, copiers));
     }
 
     private static void onlyFrom(String members, String callers) {

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge;
 
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,8 +34,11 @@ final class HaproxyLocation {
     }
 
     /** Why an earlier version than 2.6 cannot be used; its own messages would be about single lines. */
-    static Optional<String> tooOld(String program) throws IOException, InterruptedException {
-        Matcher old = OLD.matcher(Programs.run(new ProcessBuilder(program, "-v"), Duration.ofMinutes(1))
+    static Optional<String> tooOld(String program) throws IOException {
+        Matcher old = OLD.matcher(Subprocess.of(program, "-v")
+                .mergeErrors()
+                .timeout(Duration.ofMinutes(1))
+                .run()
                 .output());
         return old.find()
                 ? Optional.of(program + " is HAProxy " + old.group(1) + "; install 2.6 or later on this agent, or name"

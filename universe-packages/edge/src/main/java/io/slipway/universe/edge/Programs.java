@@ -1,26 +1,17 @@
 package io.slipway.universe.edge;
 
-import io.slipway.runtime.text.Format;
 import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Finds and runs the programs of the agent that edge uses. */
+/** Finds the programs of the agent that edge uses. */
 public final class Programs {
     private static final String SETSID = "/usr/bin/setsid";
     private static final String SETPRIV = "/usr/bin/setpriv";
     private static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-
-    /** @param output of stdout and stderr */
-    public record Result(boolean ok, String output) {}
 
     private Programs() {}
 
@@ -48,19 +39,5 @@ public final class Programs {
                 ? Stream.concat(Stream.of(SETSID, SETPRIV, "--pdeathsig", "TERM"), command.stream())
                         .toList()
                 : command;
-    }
-
-    /** @throws IOException if it cannot be started, or has not ended within the limit */
-    public static Result run(ProcessBuilder builder, Duration limit) throws IOException, InterruptedException {
-        Process process = builder.redirectErrorStream(true).start();
-        CompletableFuture<Process> watch = process.onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
-        var unused = watch.exceptionally(late -> process.destroyForcibly());
-        process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        int code = process.waitFor();
-        if (watch.isCompletedExceptionally()) {
-            throw new IOException(builder.command().get(0) + " has not ended after " + Format.duration(limit));
-        }
-        return new Result(code == 0, output.strip());
     }
 }

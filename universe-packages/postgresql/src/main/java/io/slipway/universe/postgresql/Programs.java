@@ -1,9 +1,8 @@
 package io.slipway.universe.postgresql;
 
-import io.slipway.runtime.loop.Daemons;
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -203,41 +200,18 @@ final class Programs {
     String run(List<String> command, Map<String, String> variables, String input) {
         String name = String.valueOf(Path.of(command.get(0)).getFileName());
         try {
-            Process process = builder("env", command, variables).start();
-            try {
-                FutureTask<String> out = read(process.getInputStream());
-                FutureTask<String> err = read(process.getErrorStream());
-                boolean fed = feed(process, input);
-                if (process.waitFor() != 0 || !fed) {
-                    throw new IllegalStateException(name + " failed: "
-                            + (err.get().isEmpty() ? out : err).get().replaceAll("\\s+", " "));
-                }
-                return out.get();
-            } finally {
-                process.destroy();
+            Subprocess.Result result =
+                    new Subprocess(builder("env", command, variables)).input(input).run();
+            if (!result.ok()) {
+                String said = result.errors().isBlank() ? result.output() : result.errors();
+                throw new IllegalStateException(name + " failed: " + said.strip().replaceAll("\\s+", " "));
             }
-        } catch (IOException | ExecutionException e) {
-            throw new IllegalStateException("cannot run " + name + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            return result.output().strip();
+        } catch (InterruptedIOException e) {
             throw new IllegalStateException(name + " was stopped", e);
-        }
-    }
-
-    private static boolean feed(Process process, String input) {
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(input.getBytes(StandardCharsets.UTF_8));
-            return true;
         } catch (IOException e) {
-            return false; // it has ended, and its own message says why
+            throw new IllegalStateException("cannot run " + name + ": " + e.getMessage(), e);
         }
-    }
-
-    private static FutureTask<String> read(InputStream stream) {
-        FutureTask<String> text =
-                new FutureTask<>(() -> new String(stream.readAllBytes(), StandardCharsets.UTF_8).strip());
-        Daemons.start("output", text);
-        return text;
     }
 
     /** SIGTERM, and SIGKILL after the limit. */

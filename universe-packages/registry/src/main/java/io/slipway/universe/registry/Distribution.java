@@ -11,6 +11,7 @@ import io.slipway.http.NetworkTransport;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.process.Subprocess;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The Distribution registry as a child process. It listens on loopback, which other tasks reach too, so it has a
@@ -130,20 +130,18 @@ final class Distribution {
     /** Deletes the layers that no manifest names. Blocks; call it only while {@link Pushes} are held. */
     void collectGarbage(Duration limit) throws IOException, InterruptedException {
         Path log = folder.resolve("garbage-collect.log");
-        Process collector = command("garbage-collect")
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+        Subprocess collector = new Subprocess(command("garbage-collect").redirectOutput(log.toFile()));
+        String failure;
         try {
-            if (!collector.waitFor(limit.toSeconds(), TimeUnit.SECONDS) || collector.exitValue() != 0) {
-                throw new IOException(program + " garbage-collect "
-                        + (collector.isAlive()
-                                ? "took more than " + limit.toMinutes() + " min"
-                                : "exited with " + collector.exitValue())
-                        + "; see " + log.getFileName() + " in the sandbox");
+            int exitCode = collector.mergeErrors().timeout(limit).run().exitCode();
+            if (exitCode == 0) {
+                return;
             }
-        } finally {
-            collector.destroyForcibly().onExit().join(); // pushes go on after this
+            failure = "exited with " + exitCode;
+        } catch (Subprocess.TimedOutException e) {
+            failure = "took more than " + limit.toMinutes() + " min";
         }
+        throw new IOException(
+                program + " garbage-collect " + failure + "; see " + log.getFileName() + " in the sandbox");
     }
 }

@@ -2,8 +2,8 @@ package io.slipway.universe.registry;
 
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -54,10 +54,9 @@ record OwnCertificate(KeyStore keys) {
         command.addAll(List.of("-dname", "CN=Slipway registry", "-ext", "san=" + names, "-ext", "eku=serverAuth"));
         command.addAll(List.of("-startdate", "-1d", "-validity", String.valueOf(DAYS)));
         command.addAll(List.of("-keystore", next.toString(), "-storepass", PASSWORD));
-        Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (keytool.waitFor() != 0) {
-            throw new IOException("cannot make a certificate for " + names + ": " + output.strip());
+        Subprocess.Result keytool = Subprocess.of(command).mergeErrors().run();
+        if (!keytool.ok()) {
+            throw new IOException("cannot make a certificate for " + names + ": " + keytool.output().strip());
         }
         WholeFile.commit(next, file);
     }

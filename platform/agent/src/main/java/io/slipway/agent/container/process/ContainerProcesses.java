@@ -1,5 +1,6 @@
 package io.slipway.agent.container.process;
 
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,17 +78,11 @@ record ContainerProcesses(ProcessTable table, @Nullable Cgroup cgroup, String ma
             return; // none is left, and another process group may have the number by now
         }
         try {
-            Process kill = new ProcessBuilder("/bin/sh", "-c", "kill -s TERM -- -" + leader)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            if (kill.waitFor() == 0) {
+            if (Subprocess.of("/bin/sh", "-c", "kill -s TERM -- -" + leader).run().ok()) {
                 return;
             }
         } catch (IOException e) {
             LOG.warn("cannot signal process group {}; signalling its processes one by one", leader, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
         for (long pid : processes()) {
             ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy);

@@ -1,5 +1,6 @@
 package io.slipway.agent.container.process;
 
+import io.slipway.runtime.text.ShellQuote;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -142,7 +143,7 @@ final class DelegatedScope {
     }
 
     private void sendScript(Process process) {
-        String script = "scope=" + ShellText.quote(folder.toString()) + "\n" + SCRIPT;
+        String script = "scope=" + ShellQuote.always(folder.toString()) + "\n" + SCRIPT;
         try {
             process.getOutputStream().write(script.getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();

@@ -5,6 +5,7 @@ import io.slipway.agent.container.ImageBuilds;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.SubordinateIds;
+import io.slipway.runtime.text.ShellQuote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +98,7 @@ record ImageBuilder(Path program, Optional<String> lack) {
         command.addAll(List.of("/bin/sh", program.toString(), "private", temporary(shown)));
         Files.writeString(
                 spec.records().resolve("namespace"),
-                command.stream().map(ShellText::quote).collect(Collectors.joining(" ", "exec ", " \"$@\"\n")));
+                command.stream().map(ShellQuote::always).collect(Collectors.joining(" ", "exec ", " \"$@\"\n")));
     }
 
     private static LaunchException withoutIds(ContainerSpec spec) {

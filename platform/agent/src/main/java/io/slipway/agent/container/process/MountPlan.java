@@ -1,5 +1,6 @@
 package io.slipway.agent.container.process;
 
+import io.slipway.runtime.text.ShellQuote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +96,6 @@ record MountPlan(SortedSet<Path> covers, SortedSet<Path> shown, Map<Path, Path> 
     }
 
     private static String quote(Path path) {
-        return ShellText.quote(path.toString());
+        return ShellQuote.always(path.toString());
     }
 }

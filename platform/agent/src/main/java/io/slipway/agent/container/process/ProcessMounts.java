@@ -1,5 +1,6 @@
 package io.slipway.agent.container.process;
 
+import io.slipway.runtime.text.ShellQuote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ public record ProcessMounts(Path records) {
     }
 
     private static String quote(Path path) {
-        return ShellText.quote(path.toString());
+        return ShellQuote.always(path.toString());
     }
 
     private Path script() {

@@ -1,19 +1,19 @@
 package io.slipway.agent.container.process;
 
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -204,20 +204,14 @@ final class ProcessTable {
     }
 
     private static String startFromPs(long pid) {
-        ProcessBuilder builder = new ProcessBuilder("ps", "-o", "lstart=", "-p", Long.toString(pid));
-        builder.environment().put("LC_ALL", "C");
         try {
-            Process process = builder.start();
-            String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(5, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-            }
-            return String.join("_", text.trim().split("\\s+")).toString();
+            Subprocess.Result ps = Subprocess.of("ps", "-o", "lstart=", "-p", Long.toString(pid))
+                    .environment(variables -> variables.put("LC_ALL", "C"))
+                    .timeout(Duration.ofSeconds(5))
+                    .run();
+            return ps.output().trim().replaceAll("\\s+", "_");
         } catch (IOException e) {
-            return String.format(Locale.ROOT, "unknown (%s)", e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "unknown";
+            return "unknown (" + e.getMessage() + ")";
         }
     }
 }

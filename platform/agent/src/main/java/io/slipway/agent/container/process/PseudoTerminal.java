@@ -1,6 +1,7 @@
 package io.slipway.agent.container.process;
 
 import io.slipway.agent.container.Exec;
+import io.slipway.runtime.text.ShellQuote;
 import io.slipway.runtime.time.Retry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Terminals for processes. Java cannot open one; the program {@code script} of util-linux does. Blocks. */
 final class PseudoTerminal {
@@ -29,7 +29,7 @@ final class PseudoTerminal {
                 .orElseThrow(() -> new IOException("a terminal needs Linux and the program 'script' on the agent;"
                         + " install util-linux there, or run the command without one"));
         String line = (size.isKnown() ? "stty rows " + size.rows() + " cols " + size.columns() + "; " : "") + "exec "
-                + command.stream().map(ShellText::quote).collect(Collectors.joining(" "));
+                + ShellQuote.always(command);
         return List.of("env", "TERM=xterm", "SHELL=/bin/sh", script.toString(), "-qefc", line, "/dev/null");
     }
 

@@ -1,12 +1,13 @@
 package io.slipway.agent.container.process;
 
+import io.slipway.runtime.text.ShellQuote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Quotes text for POSIX shells. */
+/** Sets variables in POSIX shells. */
 final class ShellText {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
@@ -54,11 +55,6 @@ final class ShellText {
         return NAME.matcher(name).matches() && !RESERVED.contains(name);
     }
 
-    /** {@code text} as one word. */
-    static String quote(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
-    }
-
     /**
      * A script that exports {@code environment}. For names that a shell cannot set, it puts {@code env} with these
      * variables before the command in the positional parameters.
@@ -71,10 +67,10 @@ final class ShellText {
                 script.append("export ")
                         .append(name)
                         .append('=')
-                        .append(quote(value))
+                        .append(ShellQuote.always(value))
                         .append('\n');
             } else {
-                others.add(quote(name + "=" + value));
+                others.add(ShellQuote.always(name + "=" + value));
             }
         });
         if (!others.isEmpty()) {

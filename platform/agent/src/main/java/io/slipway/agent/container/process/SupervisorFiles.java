@@ -1,5 +1,6 @@
 package io.slipway.agent.container.process;
 
+import io.slipway.runtime.text.ShellQuote;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -68,11 +69,11 @@ record SupervisorFiles(Path folder) {
         Files.writeString(folder.resolve("exit.new"), SPACE_FOR_EXIT_CODE);
         Files.writeString(
                 folder.resolve("settings"),
-                "sandbox=" + ShellText.quote(settings.sandbox().toString()) + "\nlog_bytes=" + settings.logBytes()
+                "sandbox=" + ShellQuote.always(settings.sandbox().toString()) + "\nlog_bytes=" + settings.logBytes()
                         + "\nlog_files=" + settings.logFiles() + "\ncgroups="
-                        + ShellText.quote(settings.joinFiles()) + "\nas_user=" + ShellText.quote(settings.asUser())
+                        + ShellQuote.always(settings.joinFiles()) + "\nas_user=" + ShellQuote.always(settings.asUser())
                         + "\nnew_session="
-                        + ShellText.quote(
+                        + ShellQuote.always(
                                 settings.setsid() == null
                                         ? ""
                                         : settings.setsid().toString()) + "\nsecrets="

@@ -1,14 +1,13 @@
 package io.slipway.agent.container.process;
 
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The service manager that owns a tree of cgroups of version 2. Others may only write below the units that it has
@@ -60,20 +59,11 @@ record Systemd(Path programs, boolean ofUser) {
     void weigh(Path slice, String weight) throws IOException {
         List<String> line = command(
                 "systemctl", "set-property", "--runtime", slice.getFileName().toString(), "CPUWeight=" + weight);
-        Process process = builder(line).start();
-        try {
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(String.join(" ", line) + ": no answer in " + TIMEOUT_SECONDS + " s");
-            }
-            if (process.exitValue() != 0) {
-                String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                throw new IOException(String.join(" ", line) + ": " + said.strip());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for systemctl");
-        } finally {
-            process.destroyForcibly();
+        Subprocess.Result result = new Subprocess(builder(line))
+                .timeout(Duration.ofSeconds(TIMEOUT_SECONDS))
+                .run();
+        if (!result.ok()) {
+            throw new IOException(String.join(" ", line) + ": " + result.output().strip());
         }
     }
 

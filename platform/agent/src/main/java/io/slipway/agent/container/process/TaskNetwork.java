@@ -1,6 +1,7 @@
 package io.slipway.agent.container.process;
 
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.text.ShellQuote;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +48,7 @@ public record TaskNetwork(Path records) {
               mount -n --bind "$0/resolv.conf" /etc/resolv.conf
               mount -n --bind "$0/hosts" /etc/hosts
               exec "$@"' %s "$@"
-            """.formatted(ShellText.quote(namespace.toString()), ShellText.quote(records.toString())));
+            """.formatted(ShellQuote.always(namespace.toString()), ShellQuote.always(records.toString())));
     }
 
     private void writeForAll(String file, String text) throws IOException {

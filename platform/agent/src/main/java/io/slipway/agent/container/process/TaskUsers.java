@@ -3,8 +3,8 @@ package io.slipway.agent.container.process;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.container.Owner;
 import io.slipway.mesosapi.Confinement;
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -154,18 +153,10 @@ final class TaskUsers {
     /** What the command prints; empty if it fails. */
     static Optional<String> run(String... command) {
         try {
-            Process process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
-            return process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0
-                    ? Optional.of(text)
-                    : Optional.empty();
+            Subprocess.Result result = Subprocess.of(command).run();
+            return result.ok() ? Optional.of(result.output().trim()) : Optional.empty();
         } catch (IOException e) {
             LOG.warn("cannot run {}: {}", Arrays.toString(command), e.getMessage());
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             return Optional.empty();
         }
     }

@@ -1,6 +1,7 @@
 package io.slipway.agent.container.process;
 
 import io.slipway.mesosapi.Confinement;
+import io.slipway.runtime.text.ShellQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ record TaskView(Path records) {
     private String mounts(List<String> files) {
         return files.stream()
                 .map(file -> "mount -n --bind "
-                        + ShellText.quote(records.resolve(file).toString()) + " " + ETC.resolve(file) + "\n")
+                        + ShellQuote.always(records.resolve(file).toString()) + " " + ETC.resolve(file) + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -10,10 +10,10 @@ import io.slipway.marathonapi.PodDefinition.PodVolume;
 import io.slipway.marathonapi.template.ContainerTemplate.Checks;
 import io.slipway.marathonapi.template.ContainerTemplate.Program;
 import io.slipway.marathonapi.template.ContainerTemplate.Size;
+import io.slipway.runtime.text.ShellQuote;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -116,10 +116,6 @@ record FromPod(PodDefinition pod) {
     }
 
     private static @Nullable String forShell(Command command) {
-        return command.argv().isEmpty()
-                ? command.shell()
-                : command.argv().stream()
-                        .map(word -> "'" + word.replace("'", "'\\''") + "'")
-                        .collect(Collectors.joining(" "));
+        return command.argv().isEmpty() ? command.shell() : ShellQuote.always(command.argv());
     }
 }

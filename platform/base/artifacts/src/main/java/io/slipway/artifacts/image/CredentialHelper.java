@@ -1,16 +1,15 @@
 package io.slipway.artifacts.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.runtime.process.Subprocess;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -77,38 +76,19 @@ public record CredentialHelper(String program, String server) {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> new IOException(program + " is not on the PATH; install it"));
-        Process process = new ProcessBuilder(file.toString(), "get").start();
-        try {
-            // This stream ignores errors: a helper may end without reading.
-            try (PrintStream input = new PrintStream(process.getOutputStream(), false, StandardCharsets.UTF_8)) {
-                input.print(server);
-            }
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(program + " did not answer within " + TIMEOUT_SECONDS + " s");
-            }
-            String answer = written(process.getInputStream());
-            if (process.exitValue() != 0) {
-                String said = ((answer.contains("{") ? "" : answer) + " " + written(process.getErrorStream()))
-                        .strip()
-                        .replaceAll("\\s+", " ");
-                throw new IOException(program + " ended with " + process.exitValue() + ": "
-                        + said.substring(0, Math.min(300, said.length())));
-            }
-            return login(answer);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException(program + " was cancelled", e);
-        } finally {
-            if (process.isAlive()) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-            }
-            process.destroyForcibly();
+        Subprocess.Result result = Subprocess.of(file.toString(), "get")
+                .input(server)
+                .timeout(Duration.ofSeconds(TIMEOUT_SECONDS))
+                .outputLimit(MAX_BYTES)
+                .run();
+        if (!result.ok()) {
+            String said = ((result.output().contains("{") ? "" : result.output()) + " " + result.errors())
+                    .strip()
+                    .replaceAll("\\s+", " ");
+            throw new IOException(program + " ended with " + result.exitCode() + ": "
+                    + said.substring(0, Math.min(300, said.length())));
         }
-    }
-
-    /** Does not wait for the end of the stream, which a child of the helper may keep open. */
-    private static String written(InputStream in) throws IOException {
-        return new String(in.readNBytes(Math.min(MAX_BYTES, in.available())), StandardCharsets.UTF_8);
+        return login(result.output());
     }
 
     private RegistryLogin login(String answer) throws IOException {

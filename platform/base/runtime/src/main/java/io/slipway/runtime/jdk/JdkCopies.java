@@ -2,6 +2,7 @@ package io.slipway.runtime.jdk;
 
 import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -9,12 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -145,13 +146,10 @@ public record JdkCopies(Path folder) {
     }
 
     private static void requireStart(Path home) throws IOException {
-        ProcessBuilder java = new ProcessBuilder(home.resolve("bin/java").toString(), "-Xmx16m", "-version")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        java.environment().keySet().removeIf(name -> name.matches(".*JAVA.*_OPTIONS"));
-        Process trial = java.start();
-        trial.onExit().completeOnTimeout(trial, TRIAL_SECONDS, TimeUnit.SECONDS).join();
-        if (trial.destroyForcibly().onExit().join().exitValue() != 0) {
+        Subprocess java = Subprocess.of(home.resolve("bin/java").toString(), "-Xmx16m", "-version")
+                .environment(variables -> variables.keySet().removeIf(name -> name.matches(".*JAVA.*_OPTIONS")))
+                .timeout(Duration.ofSeconds(TRIAL_SECONDS));
+        if (!java.run().ok()) {
             throw new IOException("its copy does not start");
         }
     }

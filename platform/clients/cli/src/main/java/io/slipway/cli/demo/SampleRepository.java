@@ -2,8 +2,9 @@ package io.slipway.cli.demo;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -77,22 +78,18 @@ record SampleRepository(Path folder) {
                 new ArrayList<>(List.of("git", "-c", "user.name=demo", "-c", "user.email=demo@localhost"));
         command.addAll(Arrays.asList(arguments));
         try {
-            Process git = new ProcessBuilder(command)
-                    .directory(folder.toFile())
-                    .redirectErrorStream(true)
-                    .start();
-            String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (git.waitFor() != 0) {
-                throw new CommandException(
-                        "'" + String.join(" ", command) + "' failed in " + folder + ": " + said.strip());
+            Subprocess.Result git =
+                    Subprocess.of(command).directory(folder).mergeErrors().run();
+            if (!git.ok()) {
+                throw new CommandException("'" + String.join(" ", command) + "' failed in " + folder + ": "
+                        + git.output().strip());
             }
-            return said;
+            return git.output();
+        } catch (InterruptedIOException e) {
+            throw new CommandException("interrupted while running git");
         } catch (IOException e) {
             throw new CommandException(
                     "cannot run git: " + e.getMessage() + ". Install it, for example with 'apt-get install git'.");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException("interrupted while running git");
         }
     }
 }

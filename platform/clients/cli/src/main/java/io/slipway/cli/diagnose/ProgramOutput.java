@@ -1,10 +1,9 @@
 package io.slipway.cli.diagnose;
 
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Collects the output of other programs. */
@@ -20,7 +19,7 @@ final class ProgramOutput {
     }
 
     /**
-     * Adds the output of a program. It is written to a file first, because a program that hangs never ends.
+     * Adds the output of a program.
      *
      * @param name of the entry
      * @param description used in the list of what is missing
@@ -28,35 +27,19 @@ final class ProgramOutput {
     void add(String name, String description, List<String> command) {
         progress.accept(name);
         try {
-            Path answer = Files.createTempFile("slipway-diagnose", ".txt");
-            try {
-                run(name, description, command, answer);
-            } finally {
-                Files.deleteIfExists(answer);
+            Subprocess.Result result = Subprocess.of(command)
+                    .mergeErrors()
+                    .timeout(Duration.ofSeconds(ANSWER_SECONDS))
+                    .run();
+            if (result.ok()) {
+                bundle.add(name, result.output());
+            } else {
+                bundle.missing(name, description + " failed: " + result.output().strip());
             }
+        } catch (Subprocess.TimedOutException e) {
+            bundle.missing(name, description + " took longer than " + ANSWER_SECONDS + " s");
         } catch (IOException e) {
             bundle.missing(name, description + " could not be collected: " + e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            bundle.missing(name, "interrupted");
-        }
-    }
-
-    private void run(String name, String description, List<String> command, Path answer)
-            throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(answer.toFile())
-                .start();
-        boolean ended = process.waitFor(ANSWER_SECONDS, TimeUnit.SECONDS);
-        if (!ended) {
-            process.destroyForcibly();
-            bundle.missing(name, description + " took longer than " + ANSWER_SECONDS + " s");
-        } else if (process.exitValue() == 0) {
-            bundle.add(name, Files.readString(answer));
-        } else {
-            bundle.missing(
-                    name, description + " failed: " + Files.readString(answer).strip());
         }
     }
 }

@@ -4,6 +4,7 @@ import io.slipway.cli.terminal.Table;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
+import io.slipway.runtime.text.ShellQuote;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -76,8 +77,6 @@ final class FileReport {
     }
 
     private static String option(Map.Entry<String, Json> option) {
-        String text = option.getValue().text("");
-        boolean plain = text.matches("[A-Za-z0-9_./:=,@%+-]+");
-        return "--" + option.getKey() + " " + (plain ? text : "'" + text.replace("'", "'\\''") + "'");
+        return "--" + option.getKey() + " " + ShellQuote.ifNeeded(option.getValue().text(""));
     }
 }

@@ -4,6 +4,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.ShellQuote;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -70,7 +71,7 @@ final class UserConfig extends UserCall {
     }
 
     private static String quoted(String word) {
-        return word.matches("[\\w=.-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[\\w=.-]+") ? word : ShellQuote.always(word);
     }
 
     private void printProperties(StatefulService service, Json client, String password) {

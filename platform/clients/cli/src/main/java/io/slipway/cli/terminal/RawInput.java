@@ -1,7 +1,7 @@
 package io.slipway.cli.terminal;
 
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,16 +29,21 @@ public final class RawInput implements AutoCloseable {
     }
 
     private static String stty(String... arguments) throws IOException {
-        Process process = new ProcessBuilder(
-                        Stream.concat(Stream.of("stty"), Stream.of(arguments)).toList())
-                .redirectInput(ProcessBuilder.Redirect.INHERIT)
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        if (process.onExit().join().exitValue() != 0) {
-            throw new IOException("cannot set the terminal: " + said);
+        boolean interrupted = Thread.interrupted(); // an interrupted command must still restore its terminal
+        try {
+            Subprocess.Result stty = Subprocess.of(
+                            Stream.concat(Stream.of("stty"), Stream.of(arguments)).toList())
+                    .inheritInput()
+                    .run();
+            if (!stty.ok()) {
+                throw new IOException("cannot set the terminal: " + stty.errors().strip());
+            }
+            return stty.output().strip();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
-        return said;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.slipway.cli.volume;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Backups;
+import io.slipway.runtime.text.ShellQuote;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -25,12 +26,8 @@ final class VolumePassword extends ApiCommand {
         if (json()) {
             terminal().json(access.json());
         } else {
-            terminal().line("export RESTIC_REPOSITORY=" + quoted(access.repository()));
-            terminal().line("export RESTIC_PASSWORD=" + quoted(access.password()));
+            terminal().line("export RESTIC_REPOSITORY=" + ShellQuote.always(access.repository()));
+            terminal().line("export RESTIC_PASSWORD=" + ShellQuote.always(access.password()));
         }
-    }
-
-    private static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

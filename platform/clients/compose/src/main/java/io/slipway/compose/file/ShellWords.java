@@ -3,7 +3,6 @@ package io.slipway.compose.file;
 import io.slipway.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Converts between a command line and its words. */
 public final class ShellWords {
@@ -51,12 +50,5 @@ public final class ShellWords {
             throw line.wrong("the command has no closing " + (quote != 0 ? quote : substitutionEnd));
         }
         return line.withItems(words);
-    }
-
-    /** The line from which a shell gets these words. */
-    public static String join(List<String> words) {
-        return words.stream()
-                .map(word -> word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
     }
 }

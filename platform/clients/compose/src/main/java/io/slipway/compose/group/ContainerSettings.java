@@ -3,7 +3,7 @@ package io.slipway.compose.group;
 import io.slipway.client.json.Json;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Quantities;
-import io.slipway.compose.file.ShellWords;
+import io.slipway.runtime.text.ShellQuote;
 import io.slipway.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -203,7 +203,7 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
             throw check.get("test").wrong("expected CMD or CMD-SHELL and a command, such as [CMD, pg_isready]");
         }
         String command =
-                test.get(0).equals("CMD") ? "exec " + ShellWords.join(test.subList(1, test.size())) : test.get(1);
+                test.get(0).equals("CMD") ? "exec " + ShellQuote.ifNeeded(test.subList(1, test.size())) : test.get(1);
         addCheck(command, check);
     }
 

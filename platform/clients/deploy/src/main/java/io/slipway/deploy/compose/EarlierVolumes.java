@@ -9,9 +9,9 @@ import io.slipway.compose.group.WantedVolume;
 import io.slipway.definitions.DeployException;
 import io.slipway.deploy.Caller;
 import io.slipway.deploy.watch.TransferWatch;
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -210,13 +210,12 @@ final class EarlierVolumes {
     }
 
     private static void pack(Path folder, Path archive) throws IOException {
-        ProcessBuilder command = new ProcessBuilder("tar", "-czf", archive.toString(), "-C", folder.toString(), ".")
-                .redirectErrorStream(true);
-        command.environment().put("COPYFILE_DISABLE", "1"); // else macOS adds a file for the attributes of each
-        Process tar = command.start();
-        String output = new String(tar.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (tar.onExit().join().exitValue() != 0) {
-            throw new IOException(output.lines().findFirst().orElse("tar has failed"));
+        // Without the variable, macOS adds a file for the attributes of each file.
+        Subprocess.Result tar = Subprocess.of("tar", "-czf", archive.toString(), "-C", folder.toString(), ".")
+                .environment(variables -> variables.put("COPYFILE_DISABLE", "1"))
+                .run();
+        if (!tar.ok()) {
+            throw new IOException(tar.errors().lines().findFirst().orElse("tar has failed"));
         }
     }
 

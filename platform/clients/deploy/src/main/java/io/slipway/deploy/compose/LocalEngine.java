@@ -6,10 +6,11 @@ import io.slipway.compose.group.ImageFacts;
 import io.slipway.definitions.DeployException;
 import io.slipway.deploy.Caller;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.process.Subprocess;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,21 +138,20 @@ record LocalEngine(Caller caller) {
         if (program.isEmpty()) {
             return false;
         }
-        ProcessBuilder builder =
-                new ProcessBuilder(Stream.concat(Stream.of(program.get().toString()), arguments.stream())
-                        .toList());
-        builder.environment().put("BUILDX_NO_DEFAULT_ATTESTATIONS", "1"); // they have the time, and so change the id
-        builder.environment().putAll(caller.environment());
-        builder.environment().putAll(variables);
         try {
-            Process process = builder.redirectErrorStream(true).start();
-            try (OutputStream in = process.getOutputStream()) {
-                in.write(input.getBytes(StandardCharsets.UTF_8));
-            }
-            try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-                out.lines().forEach(output);
-            }
-            return process.onExit().join().exitValue() == 0;
+            return Subprocess.of(Stream.concat(Stream.of(program.get().toString()), arguments.stream())
+                            .toList())
+                    .environment(all -> {
+                        all.put("BUILDX_NO_DEFAULT_ATTESTATIONS", "1"); // they have the time, and so change the id
+                        all.putAll(caller.environment());
+                        all.putAll(variables);
+                    })
+                    .input(input)
+                    .mergeErrors()
+                    .run(out -> new BufferedReader(new InputStreamReader(out, StandardCharsets.UTF_8))
+                            .lines()
+                            .forEach(output))
+                    .ok();
         } catch (IOException e) {
             throw new DeployException("cannot run " + program.get() + ": " + e.getMessage() + ".");
         }

@@ -1,8 +1,8 @@
 package io.slipway.access.policy;
 
 import io.slipway.marathonapi.PathId;
+import io.slipway.runtime.text.ShellQuote;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +15,6 @@ public record Permit(Power power, String value) {
     public static final int PRIORITY_MAX = 1000;
 
     private static final int VALUE_MAX = 1024;
-    private static final Pattern PLAIN = Pattern.compile("[\\w=/.:@,+-]+");
-
     /** Gives different spellings of a value one form. */
     public Permit {
         value = switch (power) {
@@ -128,8 +126,7 @@ public record Permit(Power power, String value) {
 
     /** As one word for a shell. Values come from definitions, and admins paste the commands that contain them. */
     String quoted() {
-        String text = toString().replaceAll("\\p{Cntrl}", "?");
-        return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+        return ShellQuote.ifNeeded(toString().replaceAll("\\p{Cntrl}", "?"));
     }
 
     @Override

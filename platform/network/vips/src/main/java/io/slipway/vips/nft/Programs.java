@@ -1,18 +1,13 @@
 package io.slipway.vips.nft;
 
+import io.slipway.runtime.process.Subprocess;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InterruptedIOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /** Runs the programs that change the kernel's rules. */
 @FunctionalInterface
@@ -34,25 +29,15 @@ public interface Programs {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .ifPresent(program -> words.set(0, program.toString()));
-        Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
-        CompletableFuture<?> unused = process.onExit()
-                .orTimeout(1, TimeUnit.MINUTES)
-                .whenComplete((ended, late) -> process.toHandle().destroyForcibly());
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            LoggerFactory.getLogger(Programs.class).debug("{} has ended early; its output says why", command[0], e);
+        Subprocess.Result result = Subprocess.of(words)
+                .input(input)
+                .mergeErrors()
+                .timeout(Duration.ofMinutes(1))
+                .run();
+        if (!result.ok()) {
+            throw new IOException(
+                    command[0] + ": " + result.output().lines().findFirst().orElse("exit code " + result.exitCode()));
         }
-        try (InputStream out = process.getInputStream()) {
-            String output = new String(out.readAllBytes(), StandardCharsets.UTF_8);
-            if (process.waitFor() != 0) {
-                throw new IOException(
-                        command[0] + ": " + output.lines().findFirst().orElse("exit code " + process.exitValue()));
-            }
-            return output;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("stopped while " + command[0] + " ran");
-        }
+        return result.output();
     }
 }

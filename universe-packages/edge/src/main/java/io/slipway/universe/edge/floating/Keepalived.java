@@ -2,6 +2,7 @@ package io.slipway.universe.edge.floating;
 
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.loop.Daemons;
+import io.slipway.runtime.process.Subprocess;
 import io.slipway.runtime.text.VrrpConfig;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
@@ -39,9 +40,10 @@ final class Keepalived {
                         + link.own().get(0) + ".lock"),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);
-        Programs.Result made = Programs.run(new ProcessBuilder("mkfifo", states().toString()), PATIENCE);
+        Subprocess.Result made =
+                Subprocess.of("mkfifo", states().toString()).timeout(PATIENCE).run();
         if (!made.ok()) {
-            throw new IOException(made.output());
+            throw new IOException(made.errors().strip());
         }
         RandomAccessFile pipe = new RandomAccessFile(states().toFile(), "rw"); // opens without waiting for a writer
         var unused = Daemons.start("keepalived", () -> follow(pipe));
@@ -112,10 +114,11 @@ final class Keepalived {
             boolean unused = Retry.every(Duration.ofMillis(20))
                     .within(Clock.system(), PATIENCE)
                     .await(() -> Files.exists(folder.resolve("vrrp.pid")));
-            Programs.Result sent =
-                    Programs.run(new ProcessBuilder("/bin/sh", "-c", "kill -HUP " + present.pid()), PATIENCE);
+            Subprocess.Result sent = Subprocess.of("/bin/sh", "-c", "kill -HUP " + present.pid())
+                    .timeout(PATIENCE)
+                    .run();
             if (!sent.ok()) {
-                throw new IOException("keepalived did not take its new peers: " + sent.output());
+                throw new IOException("keepalived did not take its new peers: " + sent.errors().strip());
             }
         } else {
             master = false;

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge.floating;
 
+import io.slipway.runtime.process.Subprocess;
 import io.slipway.runtime.text.Cidr;
 import io.slipway.runtime.time.Pause;
 import io.slipway.universe.edge.Programs;
@@ -203,17 +204,17 @@ record Link(String device, List<String> addresses, List<String> own) {
     }
 
     private static String require(List<String> command) throws IOException, InterruptedException {
-        Programs.Result result = run(command);
+        Subprocess.Result result = run(command);
         if (!result.ok()) {
             throw new IOException(command.get(0) + " has failed: "
                     + result.output().lines().findFirst().orElse(""));
         }
-        return result.output();
+        return result.output().strip();
     }
 
-    private static Programs.Result run(List<String> command) throws IOException, InterruptedException {
+    private static Subprocess.Result run(List<String> command) throws IOException, InterruptedException {
         List<String> found = new ArrayList<>(command);
         found.set(0, Programs.find(command.get(0)).orElse(command.get(0)));
-        return Programs.run(new ProcessBuilder(found), COMMAND);
+        return Subprocess.of(found).mergeErrors().timeout(COMMAND).run();
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge.haproxy;
 
+import io.slipway.runtime.process.Subprocess;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
 import io.slipway.universe.edge.Programs;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,12 +111,11 @@ public final class HaProxy implements AutoCloseable {
     /** @throws IOException with HAProxy's own reasons, if it does not accept this configuration */
     public void check(String config) throws IOException, InterruptedException {
         Files.writeString(folder.resolve("next.cfg"), config);
-        Process check = inFolder(List.of(program, "-c", "-f", "next.cfg"))
-                .redirectErrorStream(true)
-                .start();
-        check.getOutputStream().close();
-        String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (check.waitFor() != 0) {
+        Subprocess.Result check = new Subprocess(inFolder(List.of(program, "-c", "-f", "next.cfg")))
+                .mergeErrors()
+                .run();
+        String output = check.output();
+        if (!check.ok()) {
             throw new IOException(output.lines()
                     .filter(line -> line.startsWith("[ALERT]"))
                     .findFirst()
@@ -207,10 +206,9 @@ public final class HaProxy implements AutoCloseable {
         boolean unused = Retry.every(Duration.ofMillis(10))
                 .within(Clock.system(), Duration.ofSeconds(5))
                 .await(() -> takesSignals(process));
-        new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid())
-                .inheritIO()
-                .start()
-                .waitFor();
+        Subprocess.of("/bin/sh", "-c", "kill -" + name + " " + process.pid())
+                .inheritOutput()
+                .run();
     }
 
     /** Sends a command to the runtime API. */

@@ -2,6 +2,7 @@ package io.slipway.universe.edge.tls;
 
 import io.slipway.client.json.Json;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.process.Subprocess;
 import io.slipway.universe.edge.Programs;
 import io.slipway.universe.edge.SecretFolder;
 import java.io.IOException;
@@ -74,17 +75,17 @@ public record Lego(Settings settings, Path parent, SecretFolder secrets) {
                                 + "; 'lego dnshelp -c " + settings.provider() + "' lists the variables")));
         Path folder = Files.createTempDirectory(parent, "lego");
         try {
-            ProcessBuilder builder = new ProcessBuilder(
+            Subprocess lego = Subprocess.of(
                     prepare(Programs.find("lego").orElse("lego"), name, acme, accountKey, registration, folder));
-            builder.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
-            builder.environment().putAll(variables);
+            lego.environment(all -> all.keySet().removeIf(INHERITED.asMatchPredicate().negate()));
+            lego.environment(all -> all.putAll(variables));
             if (!settings.authority().isEmpty()) {
                 Path file = Files.writeString(folder.resolve("authority.crt"), settings.authority() + "\n");
-                builder.environment().put("LEGO_CA_CERTIFICATES", file.toString());
+                lego.environment(all -> all.put("LEGO_CA_CERTIFICATES", file.toString()));
             }
-            Programs.Result result = Programs.run(builder, LIMIT);
+            Subprocess.Result result = lego.mergeErrors().timeout(LIMIT).run();
             if (!result.ok()) {
-                throw new IOException("lego: " + cause(result.output(), variables));
+                throw new IOException("lego: " + cause(result.output().strip(), variables));
             }
             return Files.readString(folder.resolve("certificates/" + name.replace('*', '_') + ".pem"));
         } finally {
@@ -97,7 +98,10 @@ public record Lego(Settings settings, Path parent, SecretFolder secrets) {
             String program, String name, Acme.Settings acme, String accountKey, Registration registration, Path folder)
             throws IOException, InterruptedException {
         // Debian's build calls its version "dev". From 5 on, only commands have this option.
-        boolean four = Programs.run(new ProcessBuilder(program, "--help"), LIMIT)
+        boolean four = Subprocess.of(program, "--help")
+                .mergeErrors()
+                .timeout(LIMIT)
+                .run()
                 .output()
                 .contains("--accept-tos");
         Path account = folder.resolve(

@@ -7,6 +7,7 @@ import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.text.ShellQuote;
 import io.slipway.universe.framework.PendingTask;
 import io.slipway.universe.framework.Size;
 import io.slipway.universe.jenkins.controller.AgentProgram;
@@ -179,16 +180,13 @@ record AgentTasks(String frontDoor, String pool, String prefix) {
                 "if [ -d cache ]; then SLIPWAY_CACHE=\"$PWD/cache\"; export SLIPWAY_CACHE; fi",
                 "export PATH",
                 "exec \"${JAVA_HOME:+$JAVA_HOME/bin/}java\" " + String.join(" ", java) + " "
-                        + template.setup().jvmOptions() + " -jar " + quoted(program.jar()) + " " + arguments);
+                        + template.setup().jvmOptions() + " -jar " + ShellQuote.ifNeeded(program.jar())
+                        + " " + arguments);
     }
 
     private static String argument(String text) {
         return text.contains(ControllerType.CREDENTIAL_FILE)
                 ? "\"" + text.replace(ControllerType.CREDENTIAL_FILE, "$credential") + "\""
-                : quoted(text);
-    }
-
-    private static String quoted(String text) {
-        return text.matches("[A-Za-z0-9@%+=:,./_-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+                : ShellQuote.ifNeeded(text);
     }
 }

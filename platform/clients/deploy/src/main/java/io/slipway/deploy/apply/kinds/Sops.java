@@ -3,18 +3,14 @@ package io.slipway.deploy.apply.kinds;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.deploy.Caller;
-import io.slipway.runtime.loop.Blocking;
+import io.slipway.runtime.process.Subprocess;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs the program sops. Values only pass through pipes. */
@@ -59,26 +55,20 @@ public final class Sops {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> DeployException.invalid("the program sops is not on the PATH; install it"));
-        ProcessBuilder builder = new ProcessBuilder(
-                Stream.concat(Stream.of(program.toString()), arguments.stream()).toList());
-        builder.environment().putAll(caller.environment());
         try {
-            Process process = builder.start();
-            CompletableFuture<String> errors = CompletableFuture.supplyAsync(
-                    () -> process.errorReader(StandardCharsets.UTF_8).lines().collect(Collectors.joining(" ")),
-                    Blocking.THREADS);
-            try (OutputStream in = process.getOutputStream()) {
-                in.write(input.getBytes(StandardCharsets.UTF_8));
-            }
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (process.onExit().join().exitValue() != 0) {
-                String said = errors.join().replaceAll("[\\s|]+", " ").strip();
+            Subprocess.Result result = Subprocess.of(Stream.concat(Stream.of(program.toString()), arguments.stream())
+                            .toList())
+                    .environment(variables -> variables.putAll(caller.environment()))
+                    .input(input)
+                    .run();
+            if (!result.ok()) {
+                String said = result.errors().replaceAll("[\\s|]+", " ").strip();
                 throw DeployException.invalid(
                         said.startsWith("Failed to get the data key")
                                 ? "sops has no key for the file; set SOPS_AGE_KEY_FILE, or what its other keys need"
                                 : "sops has failed: " + said);
             }
-            return output;
+            return result.output();
         } catch (IOException e) {
             throw DeployException.invalid("cannot run " + program + ": " + e.getMessage());
         }

@@ -5,6 +5,7 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.text.ShellQuote;
 import io.slipway.universe.framework.FrameworkTask;
 import io.slipway.universe.spark.application.ApplicationSpec;
 import io.slipway.universe.spark.application.Executor;
@@ -102,7 +103,7 @@ public final class ExecutorTask {
         return String.join(
                 "\n",
                 "mkdir -p local && SPARK_LOCAL_DIRS=\"$PWD/local\" && export SPARK_LOCAL_DIRS || exit 1",
-                "exec \"${JAVA_HOME:+$JAVA_HOME/bin/}java\" " + Shell.words(java) + " " + ERRORS + " -cp "
-                        + Shell.quoted(String.join(":", classPath)) + " " + Shell.words(arguments));
+                "exec \"${JAVA_HOME:+$JAVA_HOME/bin/}java\" " + ShellQuote.ifNeeded(java) + " " + ERRORS + " -cp "
+                        + ShellQuote.ifNeeded(String.join(":", classPath)) + " " + ShellQuote.ifNeeded(arguments));
     }
 }

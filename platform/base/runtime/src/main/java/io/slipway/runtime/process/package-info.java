@@ -1,0 +1,5 @@
+/** Runs other programs and waits for them. */
+@NullMarked
+package io.slipway.runtime.process;
+
+import org.jspecify.annotations.NullMarked;
