@@ -52,7 +52,8 @@ record NetworkPaths(Inventory inventory, List<Node> nodes, Map<String, String> p
                         + Probe.class.getName() + " reach \"$@\"; }\n"
                         + "from_host=" + ShellQuote.always(inventory.dns() ? String.join(" ", servers) : "")
                         + "\nfrom_container="
-                        + ShellQuote.always(String.join(" ", places)) + "\n" + Shell.script(NetworkPaths.class, "paths.sh"),
+                        + ShellQuote.always(String.join(" ", places)) + "\n"
+                        + Shell.script(NetworkPaths.class, "paths.sh"),
                 LIMIT);
         return findings(node.spec(), result.ok() ? result.out() : "skipped " + result.text());
     }

@@ -262,7 +262,7 @@ public final class HostSteps {
      */
     public Optional<String> refusal(String role, Optional<String> settings, String release, String javaHome) {
         Result result = host.run(
-                scripts.plain("check_settings " + role + " " + ShellQuote.always(release) + " " + ShellQuote.always(javaHome)
+                scripts.plain("check_settings " + role + " " + ShellQuote.always(List.of(release, javaHome))
                         + " <<'END'\n" + settings.map(Item::base64).orElse("") + "END"),
                 timeout);
         if (!result.ok()) {
