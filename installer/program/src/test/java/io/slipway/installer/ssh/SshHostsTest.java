@@ -14,6 +14,7 @@ import io.slipway.installer.inventory.Role;
 import io.slipway.installer.inventory.SshSettings;
 import io.slipway.installer.rollout.TunnelledCluster;
 import io.slipway.installer.testing.ShellSshd;
+import io.slipway.runtime.text.ShellQuote;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
@@ -202,7 +203,7 @@ class SshHostsTest {
             assertThat(result).isEqualTo(new Result(3, "out\n", "err\n"));
             Path target = folder.resolve("with 'quotes'");
             Result sent = host.send(
-                    "cat >" + io.slipway.installer.host.ShellQuote.always(target.toString()),
+                    "cat >" + ShellQuote.always(target.toString()),
                     new ByteArrayInputStream(large),
                     TIMEOUT);
             assertThat(sent.ok()).isTrue();

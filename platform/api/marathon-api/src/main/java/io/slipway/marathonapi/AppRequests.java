@@ -92,7 +92,7 @@ public final class AppRequests {
 
         private static List<String> duplicates(byte[] body) {
             try {
-                return source(body).duplicates().stream()
+                return check(body).stream()
                         .map(duplicate -> duplicate.inWords())
                         .toList();
             } catch (TextException e) {
@@ -107,14 +107,14 @@ public final class AppRequests {
         return body.json();
     }
 
-    private static JsonSource source(byte[] body) {
-        return JsonSource.parse(new TextReader(Integer.MAX_VALUE - 1).read("the body", body));
+    private static List<JsonSource.Duplicate> check(byte[] body) {
+        return JsonSource.check(new TextReader(Integer.MAX_VALUE - 1).read("the body", body));
     }
 
     /** A readable description of a syntax error; empty if only the JSON parser finds one. */
     private static Optional<String> fault(byte[] body) {
         try {
-            source(body);
+            check(body);
             return Optional.empty();
         } catch (TextException e) {
             return Optional.of(e.inWords());

@@ -103,8 +103,7 @@ public final class YamlReader {
     private static TextException syntax(SourceText text, MarkedYAMLException e) {
         Mark at = e.getProblemMark();
         Mark begun = Objects.requireNonNullElse(e.getContextMark(), at);
-        String context =
-                begun.getLine() == at.getLine() ? "" : " " + e.getContext() + " from line " + (begun.getLine() + 1);
+        String context = begun.getLine() == at.getLine() ? "" : " in what begins in line " + (begun.getLine() + 1);
         return text.unusualSpace()
                 .filter(space -> space.line() >= begun.getLine() && space.line() <= at.getLine() + 1)
                 .orElseGet(() -> new TextException(

@@ -24,6 +24,7 @@ public final class JsonSource {
     private static final JsonFactory FACTORY = new JsonFactory();
 
     private final List<Duplicate> duplicates = new ArrayList<>();
+    private final boolean keepsValues;
     private final Node root;
 
     /** @param children the members of an object or list, by their step in a path: {@code /name} or {@code (0)} */
@@ -48,18 +49,28 @@ public final class JsonSource {
         }
     }
 
-    private JsonSource(JsonParser parser) throws IOException {
+    private JsonSource(JsonParser parser, boolean keepsValues) throws IOException {
+        this.keepsValues = keepsValues;
         root = node(parser);
     }
 
     /** @throws TextException if the text is not one JSON value, with the position and what to do */
     public static JsonSource parse(SourceText text) {
+        return parse(text, true);
+    }
+
+    /** Checks a text like {@link #parse} and returns its duplicates. It builds no tree, so it suits large requests. */
+    public static List<Duplicate> check(SourceText text) {
+        return parse(text, false).duplicates();
+    }
+
+    private static JsonSource parse(SourceText text, boolean keepsValues) {
         try (JsonParser parser = FACTORY.createParser(text.text().toCharArray())) {
             try {
                 if (parser.nextToken() == null) {
                     throw text.wrong("it is empty; expected JSON");
                 }
-                JsonSource source = new JsonSource(parser);
+                JsonSource source = new JsonSource(parser, keepsValues);
                 if (parser.nextToken() != null) {
                     throw text.wrongAt(
                             (int) parser.currentTokenLocation().getCharOffset(),
@@ -101,7 +112,7 @@ public final class JsonSource {
                 duplicates.add(new Duplicate(path(parser.getParsingContext()), earlier.line, child.line));
             }
         }
-        return new Node(fields, line, children);
+        return keepsValues ? new Node(fields, line, children) : new Node(null, line, Map.of());
     }
 
     private Node list(JsonParser parser, int line) throws IOException {
@@ -109,8 +120,10 @@ public final class JsonSource {
         Map<String, Node> children = new LinkedHashMap<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             Node child = node(parser);
-            children.put("(" + items.size() + ")", child);
-            items.add(child.value);
+            if (keepsValues) {
+                children.put("(" + items.size() + ")", child);
+                items.add(child.value);
+            }
         }
         return new Node(items, line, children);
     }
