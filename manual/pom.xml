@@ -27,6 +27,12 @@
             <artifactId>jspecify</artifactId>
         </dependency>
         <dependency>
+            <!-- Only the build uses its stemmer. -->
+            <groupId>org.apache.lucene</groupId>
+            <artifactId>lucene-analysis-common</artifactId>
+            <version>10.6.0</version>
+        </dependency>
+        <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-testing</artifactId>
             <scope>test</scope>

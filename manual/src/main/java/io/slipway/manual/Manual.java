@@ -48,6 +48,11 @@ record Manual(List<Page> pages) {
                 .orElseThrow(() -> new IllegalArgumentException("the manual has no page " + name));
     }
 
+    /** Returns the pages that a search covers. */
+    List<Page> searchedPages() {
+        return pages.stream().filter(page -> !page.name().equals(INDEX)).toList();
+    }
+
     /** The headings of the index, each with the pages that it lists. */
     Map<String, List<Page>> parts() {
         Page index = page(INDEX);

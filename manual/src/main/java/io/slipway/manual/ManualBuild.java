@@ -19,6 +19,8 @@ public final class ManualBuild {
         write(folder.resolve("html"), new Site(manual, Build.VERSION).files());
         write(folder.resolve("text"), Topics.files(manual));
         write(folder.resolve("man1"), ManPages.files(manual.page("reference/commands"), Build.VERSION));
+        String index = Indexer.index(manual);
+        write(folder, Map.of("text/search-index", index, "html/index.js", Site.indexScript(index)));
         Path images = Files.createDirectories(folder.resolve("html/images"));
         try (Stream<Path> pictures = Files.list(checkout.resolve("docs/images"))) {
             for (Path picture : pictures.toList()) {

@@ -42,6 +42,11 @@ record Page(String name, Path source, String markdown) {
         return markdown.lines().findFirst().orElse("").replaceAll("^# |`", "");
     }
 
+    /** Returns whether the page tells users how to do something, unlike the reference and the pages for developers. */
+    boolean isGuide() {
+        return !name.matches("(reference|develop|pipelines)/.*|changelog|architecture|glossary");
+    }
+
     /** The anchors are those that GitHub gives, so that the same links work in both places. */
     static List<Section> sections(Node document) {
         List<Section> sections = new ArrayList<>();

@@ -44,8 +44,14 @@ final class Site {
         manual.pages().forEach(page -> files.put(page.name() + ".html", html(page)));
         files.put("manual.css", HtmlPage.theme() + resource("manual.css"));
         files.put("manual.js", resource("manual.js"));
+        files.put("search.js", resource("search.js"));
         files.put("sections.js", sections());
         return files;
+    }
+
+    /** Returns the script that gives a browser the index of the search. */
+    static String indexScript(String index) {
+        return "window.manualIndex = `" + index.replaceAll("[`$\\\\]", "\\\\$0") + "`;\n";
     }
 
     private String html(Page page) {
@@ -116,10 +122,9 @@ final class Site {
         return menu.toString();
     }
 
-    /** What the search reads. It is a script because a browser fetches no JSON from a folder. */
+    /** The search shows these texts. They are a script because a browser fetches no JSON from a folder. */
     private String sections() {
-        return manual.pages().stream()
-                .filter(page -> !page.name().equals(Manual.INDEX))
+        return manual.searchedPages().stream()
                 .flatMap(page -> Page.sections(page.parse()).stream()
                         .map(one -> Stream.of(
                                         page.name() + ".html#" + one.anchor(), page.title(), one.title(), one.text())
@@ -137,7 +142,7 @@ final class Site {
                 .replaceAll(name -> Matcher.quoteReplacement(Objects.requireNonNull(values.get(name.group(1)))));
     }
 
-    private static String resource(String name) {
+    static String resource(String name) {
         try (InputStream in = Objects.requireNonNull(Site.class.getResourceAsStream(name), name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -4,18 +4,15 @@ import io.slipway.cli.command.CommandErrors;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.runtime.process.Subprocess;
+import io.slipway.runtime.words.SearchIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +37,7 @@ record HelpTopics(Context context, Path folder) {
             String plain = word.replace(' ', '-');
             String name = find(plain, names);
             if (name == null) {
-                return failed(CommandException.usage(unknown(topic, word, names)));
+                return failed(CommandException.usage(unknown(topic)));
             }
             print(folder.resolve(name + ".txt"));
             return 0;
@@ -83,24 +80,16 @@ record HelpTopics(Context context, Path folder) {
         return names;
     }
 
-    private String unknown(String topic, String word, Map<String, String> names) throws IOException {
-        record Hit(String name, long count) {}
-        Pattern sought = Pattern.compile(Pattern.quote(word), Pattern.CASE_INSENSITIVE);
-        List<Hit> hits = new ArrayList<>();
-        for (String name : new LinkedHashSet<>(names.values())) {
-            String text = Files.readString(folder.resolve(name + ".txt")).replace('\n', ' ');
-            hits.add(new Hit(name, sought.matcher(text).results().count()));
-        }
-        List<String> best = hits.stream()
-                .filter(hit -> hit.count() > 0 && !word.isEmpty())
-                .sorted(Comparator.comparing((Hit hit) -> hit.name().matches("(reference|develop)/.*|changelog"))
-                        .thenComparing(hit -> -hit.count()))
-                .limit(SUGGESTIONS)
-                .map(Hit::name)
-                .toList();
+    private String unknown(String topic) throws IOException {
+        String best = new SearchIndex(Files.readString(folder.resolve("search-index")))
+                .search(topic).stream()
+                        .limit(SUGGESTIONS)
+                        .map(section -> "\n  %-28s %s"
+                                .formatted(section.address().replaceFirst("#.*", ""), section.title()))
+                        .collect(Collectors.joining());
         return "there is no command or topic '" + topic + "'."
-                + (best.isEmpty() ? "" : " These topics mention it: " + String.join(", ", best) + ".")
-                + " 'slipway help topics' lists all topics, and 'slipway help' all commands.";
+                + (best.isEmpty() ? " " : " These topics have a section that fits:" + best + "\n")
+                + "'slipway help topics' lists all topics, and 'slipway help' all commands.";
     }
 
     private void print(Path text) throws IOException {

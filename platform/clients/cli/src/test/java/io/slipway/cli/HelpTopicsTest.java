@@ -22,8 +22,12 @@ class HelpTopicsTest {
                 folder.resolve("names"),
                 "reference/apps reference/apps\nreference/codes checks\nhealth-checks checks\n");
         Files.writeString(folder.resolve("checks.txt"), "A readiness\ncheck.\n");
-        Files.createDirectory(folder.resolve("reference"));
-        Files.writeString(folder.resolve("reference/apps.txt"), "Readiness check, readiness check.\n");
+        Files.writeString(folder.resolve("search-index"), """
+            s\treference/apps#fields\tFields
+            s\tchecks#wait\tWait until it is ready
+            w\treadiness\treadi
+            t\treadi\t0:5 1:9
+            """);
     }
 
     private CommandRun help(String topic) {
@@ -37,11 +41,13 @@ class HelpTopicsTest {
     }
 
     @Test
-    void anUnknownTopicIsAnErrorThatNamesGuidesFirst() {
+    void anUnknownTopicIsAnErrorThatNamesTheBestSectionsFirst() {
         CommandRun unknown = help("readiness check");
 
         assertThat(unknown.exitCode()).isEqualTo(2);
-        assertThat(unknown.err()).contains("'readiness check'", "mention it: checks, reference/apps.");
+        assertThat(unknown.err())
+                .contains("'readiness check'")
+                .containsPattern("\n  checks +Wait until it is ready\n  reference/apps +Fields\n");
         assertThat(help("../names").exitCode()).isEqualTo(2);
     }
 

@@ -427,6 +427,7 @@ class DependencyRulesTest {
                 "io.slipway.mesoswire..",
                 "io.slipway.pipeline.timeseries..");
         onlyIn("org.commonmark..", "io.slipway.manual..");
+        onlyIn("org.tartarus..", "io.slipway.manual..");
         onlyIn("org.xbill..", "io.slipway.dns.server..");
         onlyIn("org.bouncycastle..", "io.slipway.certificates..", "io.slipway.universe.edge..");
         onlyIn("org.apache.sshd..", "io.slipway.installer.ssh..");

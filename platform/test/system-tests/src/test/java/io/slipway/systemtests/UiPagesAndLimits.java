@@ -117,7 +117,7 @@ abstract class UiPagesAndLimits extends UiPart {
         ui.click("What this means");
         PlaywrightAssertions.assertThat(ui.page().locator("h3:target")).isInViewport();
         ui.fill("Search the manual", "health checks");
-        ui.sees("sections have all these words");
+        ui.sees("These sections fit best");
         ui.page().keyboard().press("Enter");
         PlaywrightAssertions.assertThat(ui.page()).hasURL(Pattern.compile("/docs/apps/health-checks\\.html"));
         ui.inspect("manual");
