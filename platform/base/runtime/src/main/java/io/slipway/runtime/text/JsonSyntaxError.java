@@ -33,8 +33,8 @@ final class JsonSyntaxError {
 
     private static String cause(String message, int found) {
         String name = Characters.name(found);
-        if (message.matches("(?is)[\\w-]+ token '(true|false|null|none|nan)'.*")) {
-            return "JSON does not have this word; write true, false or null, in lower case";
+        if (message.matches("(?is)[\\w-]+ token '(true|false|null|none|nan|[-+]?inf.*?)'.*")) {
+            return "JSON does not have this word; write true, false, null or a number";
         } else if (message.startsWith("Unrecognized token") && Character.isLetter(found)) {
             return "text without quotes; put it in double quotes";
         } else if (message.startsWith("Illegal unquoted character")) {
