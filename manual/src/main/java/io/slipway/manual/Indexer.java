@@ -134,7 +134,8 @@ final class Indexer {
 
     private static void addSynonyms(List<String> group, Map<String, Map<Integer, Double>> frequencies) {
         Map<Integer, Double> best = new TreeMap<>();
-        group.forEach(stem -> frequencies.getOrDefault(stem, Map.of())
+        group.forEach(stem -> frequencies
+                .getOrDefault(stem, Map.of())
                 .forEach((number, count) -> best.merge(number, SYNONYM * count, Math::max)));
         group.forEach(stem -> best.forEach((number, count) ->
                 frequencies.computeIfAbsent(stem, _ -> new TreeMap<>()).merge(number, count, Math::max)));

@@ -84,7 +84,8 @@ class SearchTest {
         Path list = Files.write(folder.resolve("questions"), asked);
         Path script = Files.writeString(
                 folder.resolve("ask.cjs"),
-                "const window = {};\n" + site.get("search.js") + site.get("sections.js") + Site.indexScript(text) + """
+                "const window = {};\n" + site.get("search.js") + site.get("sections.js") + Site.indexScript(text)
+                        + """
                 const rank = window.manualSearch(window.manualIndex);
                 for (const question of require('fs').readFileSync(process.argv[2], 'utf8').trim().split('\\n')) {
                   const best = rank(question).sections.slice(0, 10).map(number => window.manualSections[number][0]);

@@ -69,15 +69,11 @@ public record Form(String clusterName, List<Host> hosts, String sshUser, int ssh
     }
 
     private static Optional<Yaml> field(Map<String, Yaml> root, Key key) {
-        return Optional.ofNullable(root.get(key.text()))
-                .or(() -> Optional.ofNullable(root.get(key.dcos())));
+        return Optional.ofNullable(root.get(key.text())).or(() -> Optional.ofNullable(root.get(key.dcos())));
     }
 
     private static Optional<String> scalar(Map<String, Yaml> root, Key key) {
-        return field(root, key)
-                .filter(Yaml::isScalar)
-                .map(Yaml::text)
-                .filter(value -> !value.isEmpty());
+        return field(root, key).filter(Yaml::isScalar).map(Yaml::text).filter(value -> !value.isEmpty());
     }
 
     /**

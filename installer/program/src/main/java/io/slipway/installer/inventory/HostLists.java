@@ -120,9 +120,7 @@ final class HostLists {
         return new HostSpec(
                 address,
                 Set.of(role),
-                user == null
-                        ? Optional.empty()
-                        : values.text("ssh-user", user, "a user", InventoryReader::isUser),
+                user == null ? Optional.empty() : values.text("ssh-user", user, "a user", InventoryReader::isUser),
                 port == null ? OptionalInt.empty() : OptionalInt.of(values.port("ssh-port", port, 22)),
                 attributesWithZone(all),
                 resources == null ? Optional.empty() : resources(resources),
@@ -135,11 +133,7 @@ final class HostLists {
         Yaml zone = all.get("zone");
         Map<String, String> attributes = given == null ? new LinkedHashMap<>() : attributes(given);
         if (zone != null) {
-            values.checked(
-                            "zone",
-                            zone,
-                            "a name such as rack-1",
-                            text -> DaemonSettings.wrongAttribute("zone", text))
+            values.checked("zone", zone, "a name such as rack-1", text -> DaemonSettings.wrongAttribute("zone", text))
                     .ifPresent(name -> {
                         String other = attributes.putIfAbsent("zone", name);
                         if (other != null && !other.equals(name)) {

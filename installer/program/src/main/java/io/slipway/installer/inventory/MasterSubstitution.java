@@ -101,8 +101,7 @@ public final class MasterSubstitution {
 
     private static Optional<Yaml> value(String text, Key key) {
         Map<String, Yaml> fields = InventoryYaml.keys(text);
-        return Optional.ofNullable(fields.get(key.text()))
-                .or(() -> Optional.ofNullable(fields.get(key.dcos())));
+        return Optional.ofNullable(fields.get(key.text())).or(() -> Optional.ofNullable(fields.get(key.dcos())));
     }
 
     /** The line of a host in a list. */
@@ -115,8 +114,7 @@ public final class MasterSubstitution {
         if (value.isMap()) {
             return Optional.ofNullable(value.fields().get("address")).flatMap(field -> lineOf(field, host));
         }
-        boolean there =
-                List.of(value.text().split("\\s*,\\s*", -1)).contains(host);
+        boolean there = List.of(value.text().split("\\s*,\\s*", -1)).contains(host);
         return there ? Optional.of(value.line()) : Optional.empty();
     }
 

@@ -92,8 +92,7 @@ final class Values {
         if (isText(value)) {
             for (String part : value.text().split(",", -1)) {
                 if (!part.isBlank()) {
-                    text(key, value.withText(part.strip()), expected, fits)
-                            .ifPresent(texts::add);
+                    text(key, value.withText(part.strip()), expected, fits).ifPresent(texts::add);
                 }
             }
         } else if (value.isList()) {

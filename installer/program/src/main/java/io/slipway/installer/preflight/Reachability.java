@@ -152,9 +152,7 @@ final class Reachability {
         }
         String folder = Objects.requireNonNull(listeners.get(spec)).folder();
         Result result = host.run(
-                java(spec) + folder + " " + Probe.class.getName() + " reach "
-                        + ShellQuote.always(places),
-                TIMEOUT);
+                java(spec) + folder + " " + Probe.class.getName() + " reach " + ShellQuote.always(places), TIMEOUT);
         if (!result.ok()) {
             throw failed(result);
         }

@@ -187,8 +187,8 @@ public record ReleaseArchive(Path file, ReleaseId id) {
         try {
             Subprocess.Result tar = Subprocess.of(command).run(output -> output.transferTo(to));
             if (!tar.ok()) {
-                throw new ReleaseException(
-                        String.join(" ", command) + " failed: " + tar.errors().strip().toLowerCase(Locale.ROOT));
+                throw new ReleaseException(String.join(" ", command) + " failed: "
+                        + tar.errors().strip().toLowerCase(Locale.ROOT));
             }
         } catch (IOException e) {
             throw new ReleaseException("cannot run tar, or save its output: " + e.getMessage());

@@ -202,10 +202,8 @@ class SshHostsTest {
             Result result = host.run("echo out; echo err >&2; exit 3", TIMEOUT);
             assertThat(result).isEqualTo(new Result(3, "out\n", "err\n"));
             Path target = folder.resolve("with 'quotes'");
-            Result sent = host.send(
-                    "cat >" + ShellQuote.always(target.toString()),
-                    new ByteArrayInputStream(large),
-                    TIMEOUT);
+            Result sent =
+                    host.send("cat >" + ShellQuote.always(target.toString()), new ByteArrayInputStream(large), TIMEOUT);
             assertThat(sent.ok()).isTrue();
             assertThat(target).hasBinaryContent(large);
         }

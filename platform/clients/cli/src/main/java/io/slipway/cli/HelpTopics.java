@@ -84,8 +84,8 @@ record HelpTopics(Context context, Path folder) {
         String best = new SearchIndex(Files.readString(folder.resolve("search-index")))
                 .search(topic).stream()
                         .limit(SUGGESTIONS)
-                        .map(section -> "\n  %-28s %s"
-                                .formatted(section.address().replaceFirst("#.*", ""), section.title()))
+                        .map(section ->
+                                "\n  %-28s %s".formatted(section.address().replaceFirst("#.*", ""), section.title()))
                         .collect(Collectors.joining());
         return "there is no command or topic '" + topic + "'."
                 + (best.isEmpty() ? " " : " These topics have a section that fits:" + best + "\n")

@@ -200,11 +200,13 @@ final class Programs {
     String run(List<String> command, Map<String, String> variables, String input) {
         String name = String.valueOf(Path.of(command.get(0)).getFileName());
         try {
-            Subprocess.Result result =
-                    new Subprocess(builder("env", command, variables)).input(input).run();
+            Subprocess.Result result = new Subprocess(builder("env", command, variables))
+                    .input(input)
+                    .run();
             if (!result.ok()) {
                 String said = result.errors().isBlank() ? result.output() : result.errors();
-                throw new IllegalStateException(name + " failed: " + said.strip().replaceAll("\\s+", " "));
+                throw new IllegalStateException(
+                        name + " failed: " + said.strip().replaceAll("\\s+", " "));
             }
             return result.output().strip();
         } catch (InterruptedIOException e) {

@@ -56,7 +56,8 @@ record OwnCertificate(KeyStore keys) {
         command.addAll(List.of("-keystore", next.toString(), "-storepass", PASSWORD));
         Subprocess.Result keytool = Subprocess.of(command).mergeErrors().run();
         if (!keytool.ok()) {
-            throw new IOException("cannot make a certificate for " + names + ": " + keytool.output().strip());
+            throw new IOException("cannot make a certificate for " + names + ": "
+                    + keytool.output().strip());
         }
         WholeFile.commit(next, file);
     }

@@ -78,7 +78,9 @@ record ContainerProcesses(ProcessTable table, @Nullable Cgroup cgroup, String ma
             return; // none is left, and another process group may have the number by now
         }
         try {
-            if (Subprocess.of("/bin/sh", "-c", "kill -s TERM -- -" + leader).run().ok()) {
+            if (Subprocess.of("/bin/sh", "-c", "kill -s TERM -- -" + leader)
+                    .run()
+                    .ok()) {
                 return;
             }
         } catch (IOException e) {

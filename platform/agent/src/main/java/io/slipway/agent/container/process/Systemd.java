@@ -63,7 +63,8 @@ record Systemd(Path programs, boolean ofUser) {
                 .timeout(Duration.ofSeconds(TIMEOUT_SECONDS))
                 .run();
         if (!result.ok()) {
-            throw new IOException(String.join(" ", line) + ": " + result.output().strip());
+            throw new IOException(
+                    String.join(" ", line) + ": " + result.output().strip());
         }
     }
 

@@ -42,13 +42,13 @@ public record TaskNetwork(Path records) {
                         + address.ports().entrySet().stream()
                                 .map(port -> "\n" + port.getKey() + " " + port.getValue())
                                 .collect(Collectors.joining()));
-        Files.writeString(
-                script(), """
+        Files.writeString(script(), """
             exec nsenter --net=%s unshare --mount --propagation slave /bin/sh -ec '
               mount -n --bind "$0/resolv.conf" /etc/resolv.conf
               mount -n --bind "$0/hosts" /etc/hosts
               exec "$@"' %s "$@"
-            """.formatted(ShellQuote.always(namespace.toString()), ShellQuote.always(records.toString())));
+            """.formatted(
+                        ShellQuote.always(namespace.toString()), ShellQuote.always(records.toString())));
     }
 
     private void writeForAll(String file, String text) throws IOException {

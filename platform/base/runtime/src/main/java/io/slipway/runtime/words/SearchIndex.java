@@ -62,7 +62,11 @@ public final class SearchIndex {
     /** Returns the sections that have a word of the question, the best first. */
     public List<Section> search(String question) {
         Map<Integer, Integer> scores = new TreeMap<>();
-        terms(words(question).stream().map(this::stem).filter(stem -> !stem.isEmpty()).toList()).stream()
+        terms(words(question).stream()
+                        .map(this::stem)
+                        .filter(stem -> !stem.isEmpty())
+                        .toList())
+                .stream()
                 .distinct()
                 .flatMap(term -> Stream.ofNullable(weights.get(term)))
                 .flatMap(list -> Stream.of(list.split(" ")))

@@ -53,8 +53,8 @@ class SubprocessTest {
     @Test
     void aTimeoutEndsAProgramThatIgnoresSigtermAndItsChild() throws Exception {
         List<ProcessHandle> started = new ArrayList<>();
-        Subprocess program =
-                shell("trap '' TERM; sleep 600 >/dev/null & echo $$ $!; exec >&-; wait").timeout(Duration.ofMillis(50));
+        Subprocess program = shell("trap '' TERM; sleep 600 >/dev/null & echo $$ $!; exec >&-; wait")
+                .timeout(Duration.ofMillis(50));
 
         assertThatThrownBy(() -> program.run(output -> {
                     for (String pid : new String(output.readAllBytes(), StandardCharsets.UTF_8).split("\\s+", 0)) {

@@ -77,6 +77,7 @@ final class FileReport {
     }
 
     private static String option(Map.Entry<String, Json> option) {
-        return "--" + option.getKey() + " " + ShellQuote.ifNeeded(option.getValue().text(""));
+        return "--" + option.getKey() + " "
+                + ShellQuote.ifNeeded(option.getValue().text(""));
     }
 }

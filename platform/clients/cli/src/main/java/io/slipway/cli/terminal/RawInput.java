@@ -31,12 +31,13 @@ public final class RawInput implements AutoCloseable {
     private static String stty(String... arguments) throws IOException {
         boolean interrupted = Thread.interrupted(); // an interrupted command must still restore its terminal
         try {
-            Subprocess.Result stty = Subprocess.of(
-                            Stream.concat(Stream.of("stty"), Stream.of(arguments)).toList())
+            Subprocess.Result stty = Subprocess.of(Stream.concat(Stream.of("stty"), Stream.of(arguments))
+                            .toList())
                     .inheritInput()
                     .run();
             if (!stty.ok()) {
-                throw new IOException("cannot set the terminal: " + stty.errors().strip());
+                throw new IOException(
+                        "cannot set the terminal: " + stty.errors().strip());
             }
             return stty.output().strip();
         } finally {

@@ -118,7 +118,8 @@ final class Keepalived {
                     .timeout(PATIENCE)
                     .run();
             if (!sent.ok()) {
-                throw new IOException("keepalived did not take its new peers: " + sent.errors().strip());
+                throw new IOException("keepalived did not take its new peers: "
+                        + sent.errors().strip());
             }
         } else {
             master = false;

@@ -77,7 +77,8 @@ public record Lego(Settings settings, Path parent, SecretFolder secrets) {
         try {
             Subprocess lego = Subprocess.of(
                     prepare(Programs.find("lego").orElse("lego"), name, acme, accountKey, registration, folder));
-            lego.environment(all -> all.keySet().removeIf(INHERITED.asMatchPredicate().negate()));
+            lego.environment(
+                    all -> all.keySet().removeIf(INHERITED.asMatchPredicate().negate()));
             lego.environment(all -> all.putAll(variables));
             if (!settings.authority().isEmpty()) {
                 Path file = Files.writeString(folder.resolve("authority.crt"), settings.authority() + "\n");

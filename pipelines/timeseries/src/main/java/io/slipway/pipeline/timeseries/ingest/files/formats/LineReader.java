@@ -27,7 +27,10 @@ public final class LineReader implements Closeable {
         /** Returns the line as text, or null if it is not UTF-8. */
         public @Nullable String text() {
             try {
-                return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+                return StandardCharsets.UTF_8
+                        .newDecoder()
+                        .decode(ByteBuffer.wrap(bytes))
+                        .toString();
             } catch (CharacterCodingException e) {
                 return null;
             }

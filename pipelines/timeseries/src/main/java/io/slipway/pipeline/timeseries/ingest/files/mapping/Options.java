@@ -55,7 +55,6 @@ public final class Options {
     static final String INVALID_ROWS = "invalid-rows";
     static final String PRECISION = "precision";
 
-
     /** No tags from columns. */
     static final String NONE = "none";
 

@@ -30,8 +30,14 @@ class UserFileTest extends UserFileFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"gbk, 北京", "shift_jis, 東京", "windows-1251, Москва", "iso-8859-2, Łódź", "windows-1252, Größe",
-        "UTF-16LE, Köln"})
+    @CsvSource({
+        "gbk, 北京",
+        "shift_jis, 東京",
+        "windows-1251, Москва",
+        "iso-8859-2, Łódź",
+        "windows-1252, Größe",
+        "UTF-16LE, Köln"
+    })
     void readsEncodingsThatAreSet(String charset, String site) throws IOException {
         String csv = POWER.replace("Nord", site).replace("Süd", "South");
         String json = "{\"time\":\"2024-03-05T14:30:00Z\",\"site\":\"" + site + "\",\"kw\":1}\n";
