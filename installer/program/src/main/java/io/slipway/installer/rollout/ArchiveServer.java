@@ -57,7 +57,7 @@ record ArchiveServer(String address, int port, String token, String folder, Stri
             steps.receiveArchive(
                     "printf '%s\\n' " + token + " | " + java(node, own) + " fetch " + address + " " + port, digest);
         } finally {
-            boolean unused = host.run("rm -rf " + own, TIMEOUT).ok();
+            boolean _ = host.run("rm -rf " + own, TIMEOUT).ok();
         }
     }
 

@@ -75,7 +75,7 @@ final class RunProgress implements ProgressListener {
     }
 
     private synchronized HostProgress host(String name) {
-        return hosts.computeIfAbsent(name, unused -> new HostProgress());
+        return hosts.computeIfAbsent(name, _ -> new HostProgress());
     }
 
     @Override

@@ -117,7 +117,7 @@ final class HttpSession {
         if (!over && !id.isEmpty() && to != null) {
             ObjectNode body = Json.object().put("type", "MESSAGES").put("sequence", ++sequence);
             body.put("over", true);
-            CompletableFuture<HttpResponse.Full> unused = to.transport().send(request(Json.bytes(body), id));
+            CompletableFuture<HttpResponse.Full> _ = to.transport().send(request(Json.bytes(body), id));
         }
         if (to != null) {
             gateway.over(to);

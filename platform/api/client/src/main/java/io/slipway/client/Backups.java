@@ -196,7 +196,7 @@ public final class Backups {
      * @param origin its identity over moves, renames and restores
      * @param id empty, like the node, for a volume that was removed
      * @param name the name of a shared volume, or else its app
-     * @param state {@code present}, {@code lost}, {@code removed}, {@code host-path} or {@code external}
+     * @param state {@code present}, "lost", {@code removed}, {@code host-path} or {@code external}
      * @param pending whether a backup waits or runs
      * @param failed whether the last attempt has left no backup
      * @param skipped whether the schedule leaves it out, because it is lost or for the reason in the note

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param id the public part of the token
  * @param name the only agent that can use it; empty if any new agent can
  * @param usedBy the agent that has used it; empty if none has
- * @param state {@code valid}, {@code used} or {@code expired}
+ * @param state {@code valid}, {@code used} or "expired"
  * @param token the complete token, which only the response to its creation has
  * @param caFingerprint the value for the agent's setting {@code ca-fingerprint}, in that response too
  */

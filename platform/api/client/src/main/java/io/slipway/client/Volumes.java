@@ -35,7 +35,7 @@ public final class Volumes {
      * @param app the id of its app or pod; for a volume that no instance owns, of its group
      * @param instance empty if no instance owns it
      * @param path its path in an app, or its name in a pod
-     * @param state {@code in-use}; {@code kept} for an app that may use it again; {@code orphan}; or {@code lost}
+     * @param state {@code in-use}; {@code kept} for an app that may use it again; {@code orphan}; or "lost"
      *     with its node
      * @param note why it is in that state, or what is wrong with it; may be empty
      * @param task empty if no task uses it now
@@ -43,7 +43,7 @@ public final class Volumes {
      * @param usedBytes empty if it has not been measured
      * @param freeBytes of its disk
      * @param folder on its node; empty if that has not responded
-     * @param kind {@code persistent} for that of an instance, {@code named}, {@code engine} or {@code host}
+     * @param kind {@code persistent} for that of an instance, "named", {@code engine} or {@code host}
      * @param names its full name, such as {@code /shop/uploads}, and then earlier ones that still work; may be
      *     empty
      * @param users the paths of the apps, pods and jobs that mount it

@@ -85,7 +85,7 @@ public final class CertificateRenewal {
 
     private void checkAfter(Duration wait) {
         Duration least = wait.compareTo(CHECK_PERIOD_MIN) < 0 ? CHECK_PERIOD_MIN : wait;
-        EventLoop.Timer unused =
+        EventLoop.Timer _ =
                 loop.schedule(least.compareTo(CHECK_PERIOD_MAX) > 0 ? CHECK_PERIOD_MAX : least, this::check);
     }
 

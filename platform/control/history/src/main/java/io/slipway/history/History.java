@@ -87,7 +87,7 @@ public final class History {
         Instant now = context.clock().now();
         Duration wait = Duration.between(now, Span.time(Span.round(now) + 1))
                 .plus(sources.leads().getAsBoolean() ? Duration.ZERO : FOLLOWER_DELAY);
-        EventLoop.Timer unused = context.loop()
+        EventLoop.Timer _ = context.loop()
                 .schedule(
                         wait,
                         () -> Blocking.THREADS.execute(() -> {

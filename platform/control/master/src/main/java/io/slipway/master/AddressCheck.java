@@ -71,7 +71,7 @@ public final class AddressCheck {
         if (agent.hostname().equals(from)) {
             check.report(true, true);
         } else {
-            var unused = master.setAddressProblem(agent, Optional.of("has not answered at its address yet"));
+            var _ = master.setAddressProblem(agent, Optional.of("has not answered at its address yet"));
             check.run(true);
         }
     }
@@ -91,7 +91,7 @@ public final class AddressCheck {
                     .thenCompose(same -> same ? CompletableFuture.completedStage(true) : ask())
                     .exceptionally(failure -> false);
             EventLoop.Timer unusedTimer = loop.schedule(TIMEOUT, () -> reached.complete(false));
-            var unused = reached.thenAccept(answered -> report(answered, first));
+            var _ = reached.thenAccept(answered -> report(answered, first));
         }
 
         private CompletionStage<Boolean> ask() {
@@ -111,7 +111,7 @@ public final class AddressCheck {
             }
             String problem = "does not answer at its address " + address + ", and connects from " + from
                     + "; correct its setting 'hostname', or let the masters reach that port";
-            var unused = master.setAddressProblem(agent, reached ? Optional.empty() : Optional.of(problem))
+            var _ = master.setAddressProblem(agent, reached ? Optional.empty() : Optional.of(problem))
                     .whenComplete((connected, failure) -> {
                         boolean again = failure == null
                                 ? !reached && (connected || first)

@@ -33,7 +33,7 @@ final class LogFile {
             offset = size;
             return count == 0
                     ? CompletableFuture.completedStage(size)
-                    : back(count, size, size - 1).thenApply(unused -> size);
+                    : back(count, size, size - 1).thenApply(_ -> size);
         });
     }
 

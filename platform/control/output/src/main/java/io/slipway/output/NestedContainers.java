@@ -220,7 +220,7 @@ public final class NestedContainers {
                     500, "Container " + id + " has ended, or its output is not attached; send " + ATTACH + " too");
         }
         return CompletableFuture.runAsync(() -> {}, Polling.after(OUTPUT_POLL_MS))
-                .thenCompose(unused -> receiver(id, waitMs - OUTPUT_POLL_MS));
+                .thenCompose(_ -> receiver(id, waitMs - OUTPUT_POLL_MS));
     }
 
     private static CompletionStage<HttpResponse> send(List<JsonPart> records, NestedSession session) {
@@ -231,11 +231,11 @@ public final class NestedContainers {
             JsonPart terminal = control == null ? null : control.find("tty_info");
             if (data != null) {
                 byte[] bytes = data.get("data", JsonPart::base64, new byte[0]);
-                sent = sent.thenCompose(unused -> session.input(bytes));
+                sent = sent.thenCompose(_ -> session.input(bytes));
             } else if (terminal != null) {
-                sent = sent.thenCompose(unused -> session.resize(size(terminal)));
+                sent = sent.thenCompose(_ -> session.resize(size(terminal)));
             }
         }
-        return sent.thenApply(unused -> HttpResponse.empty(200));
+        return sent.thenApply(_ -> HttpResponse.empty(200));
     }
 }

@@ -93,7 +93,7 @@ final class NestedSession {
                         HttpRequest.of("POST", url, Headers.of("Content-Type", "application/octet-stream"), bytes))
                 .thenCompose(response -> response.status() == BUSY
                         ? CompletableFuture.runAsync(() -> {}, Polling.after(BUSY_MS))
-                                .thenCompose(unused -> input(bytes))
+                                .thenCompose(_ -> input(bytes))
                         : CompletableFuture.completedStage(response).thenAccept(this::checkUnlessEnded));
     }
 
@@ -105,13 +105,13 @@ final class NestedSession {
 
     private void checkUnlessEnded(HttpResponse.Full response) {
         if (!status.isDone()) {
-            HttpResponse.Full unused = Polling.checked(response);
+            HttpResponse.Full _ = Polling.checked(response);
         }
     }
 
     /** Kills the command if it runs. Its agent does that too, when nobody reads its output. */
     void kill() {
         status.complete(KILLED);
-        CompletionStage<?> unused = agent.handle(HttpRequest.of("DELETE", url, Headers.NONE, new byte[0]));
+        CompletionStage<?> _ = agent.handle(HttpRequest.of("DELETE", url, Headers.NONE, new byte[0]));
     }
 }

@@ -41,7 +41,7 @@ public record TaskCommands(AgentRoutes agents) implements Probes.Commands {
             return read(agent, url, 0, "")
                     .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
                     .whenComplete((exit, failure) -> {
-                        CompletionStage<?> unused =
+                        CompletionStage<?> _ =
                                 agent.handle(HttpRequest.of("DELETE", url, Headers.NONE, new byte[0]));
                     })
                     .exceptionallyCompose(failure -> CompletableFuture.failedFuture(

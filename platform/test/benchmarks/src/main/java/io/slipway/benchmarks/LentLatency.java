@@ -119,7 +119,7 @@ final class LentLatency {
 
     /** In microseconds. The first quarter of the phase does not count: the cluster is still busy with the change. */
     private double p99(Socket service, String what) throws IOException {
-        List<Long> unused = latencies(service, phase.dividedBy(4));
+        List<Long> _ = latencies(service, phase.dividedBy(4));
         OperatingSystemMXBean machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         machine.getCpuLoad(); // the next call gives the load since this one
         List<Long> nanos = latencies(service, phase.minus(phase.dividedBy(4)));

@@ -155,7 +155,7 @@ record ContainerExec(Engine engine, Started container, ExecStarts starts) {
     }
 
     private void resize(String path, Exec.Terminal size) throws EngineException {
-        JsonNode unused =
+        JsonNode _ =
                 engine.send(Engine.Call.of("POST", path + "/resize?h=" + size.rows() + "&w=" + size.columns()));
     }
 

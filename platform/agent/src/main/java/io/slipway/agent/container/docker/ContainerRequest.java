@@ -244,7 +244,7 @@ record ContainerRequest(
     }
 
     static void bind(ObjectNode host, Path source, String target, boolean readOnly) {
-        ObjectNode unused = mount(host, "bind", source.toString(), target, readOnly);
+        ObjectNode _ = mount(host, "bind", source.toString(), target, readOnly);
     }
 
     private static ObjectNode mount(ObjectNode host, String type, String source, String target, boolean readOnly) {

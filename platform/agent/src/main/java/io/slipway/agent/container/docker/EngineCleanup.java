@@ -117,7 +117,7 @@ record EngineCleanup(Engine engine, DockerSettings settings, ImageRecords images
     /** The engine refuses it while a container has the image. */
     private boolean delete(String image) throws EngineException {
         try {
-            JsonNode unused = engine.send(Engine.Call.of("DELETE", "/images/" + image));
+            JsonNode _ = engine.send(Engine.Call.of("DELETE", "/images/" + image));
             return true;
         } catch (EngineException e) {
             if (e.isUnanswered()) {

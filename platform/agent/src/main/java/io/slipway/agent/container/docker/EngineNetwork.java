@@ -55,7 +55,7 @@ record EngineNetwork(Engine engine, TaskNetworks cluster) {
                                 + "; drain the node, and run 'docker network rm " + TaskNetworks.NETWORK + "' there",
                         null);
             }
-            JsonNode unused = engine.send(Engine.Call.of("DELETE", PATH));
+            JsonNode _ = engine.send(Engine.Call.of("DELETE", PATH));
         }
         ObjectNode network = Json.object()
                 .put("Name", TaskNetworks.NETWORK)
@@ -74,7 +74,7 @@ record EngineNetwork(Engine engine, TaskNetworks cluster) {
         if (protects()) {
             options.put(OPTION + "bridge.gateway_mode_ipv4", "nat-unprotected");
         }
-        JsonNode unused = engine.send(Engine.Call.post("/networks/create", network));
+        JsonNode _ = engine.send(Engine.Call.post("/networks/create", network));
     }
 
     private static boolean isUnprotected(JsonNode network) {

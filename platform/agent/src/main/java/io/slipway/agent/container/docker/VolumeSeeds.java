@@ -41,7 +41,7 @@ record VolumeSeeds(Engine engine, ForeignFiles files, String agent, ContainerSpe
         request.putObject("Labels")
                 .put(ContainerRequest.AGENT_LABEL, agent)
                 .put(ContainerRequest.CONTAINER_LABEL, spec.id().value());
-        JsonNode unused = engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(name), request));
+        JsonNode _ = engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(name), request));
         for (Map.Entry<Path, String> volume : empty.entrySet()) {
             try (StagedVolume staged = new StagedVolume(files, volume.getKey())) {
                 if (copy(name, volume.getValue(), staged) || severalUsers || SharedFolder.isShared(volume.getKey())) {

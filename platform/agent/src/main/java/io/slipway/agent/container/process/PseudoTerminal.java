@@ -20,7 +20,7 @@ final class PseudoTerminal {
 
     /** Other systems have a program of this name with other options. */
     static Optional<Path> program() {
-        return Programs.find("script").filter(unused -> Files.isDirectory(Path.of("/proc/self")));
+        return Programs.find("script").filter(_ -> Files.isDirectory(Path.of("/proc/self")));
     }
 
     /** The command that runs {@code command} in a terminal, which is connected to its own stdin and stdout. */

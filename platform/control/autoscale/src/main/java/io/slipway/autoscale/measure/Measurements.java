@@ -149,7 +149,7 @@ public final class Measurements {
 
     private CompletableFuture<Map<String, Usage>> statistics(String agent) {
         return agents.computeIfAbsent(agent, id -> {
-            EventLoop.Timer unused = loop.schedule(SHARED, () -> agents.remove(id));
+            EventLoop.Timer _ = loop.schedule(SHARED, () -> agents.remove(id));
             return limited(
                     sources.agents()
                             .apply(id)

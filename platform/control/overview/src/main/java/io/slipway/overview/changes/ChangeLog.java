@@ -50,7 +50,7 @@ public final class ChangeLog {
     /** Says that something may have changed. Never blocks or fails. */
     public void wake() {
         if (!woken.getAndSet(true)) {
-            EventLoop.Timer unused = loop.schedule(Duration.ZERO, this::look);
+            EventLoop.Timer _ = loop.schedule(Duration.ZERO, this::look);
         }
     }
 
@@ -78,7 +78,7 @@ public final class ChangeLog {
             return;
         }
         busy = true;
-        CompletionStage<Void> unused = CompletableFuture.completedStage(source)
+        CompletionStage<Void> _ = CompletableFuture.completedStage(source)
                 .thenCompose(Supplier::get) // it throws if the event log is overloaded
                 .exceptionally(failure -> Changes.everything())
                 .thenAccept(changes -> {
@@ -95,7 +95,7 @@ public final class ChangeLog {
             }
         }
         waiters.removeIf(this::answerIfBehind);
-        EventLoop.Timer unused = loop.schedule(PAUSE, () -> {
+        EventLoop.Timer _ = loop.schedule(PAUSE, () -> {
             busy = false;
             look();
         });

@@ -42,7 +42,7 @@ public final class ChangeStream {
 
     /** Unlike the mailbox, timers are never full. */
     private void soon(Runnable task) {
-        EventLoop.Timer unused = loop.schedule(Duration.ZERO, task);
+        EventLoop.Timer _ = loop.schedule(Duration.ZERO, task);
     }
 
     private void add(HttpResponse.StreamSink sink) {
@@ -63,7 +63,7 @@ public final class ChangeStream {
     private void poll() {
         polling = !sinks.isEmpty();
         if (polling) {
-            CompletionStage<Boolean> unused = leader.apply(since).handle((response, failure) -> {
+            CompletionStage<Boolean> _ = leader.apply(since).handle((response, failure) -> {
                 soon(() -> received(response));
                 return true;
             });
@@ -75,7 +75,7 @@ public final class ChangeStream {
         if (response == null || response.status() != 200) {
             since = "";
             send(ServerSentEvents.event("no-leader", "{}"));
-            EventLoop.Timer unused = loop.schedule(RETRY, this::poll);
+            EventLoop.Timer _ = loop.schedule(RETRY, this::poll);
             return;
         }
         JsonNode answer = Json.parse(response.body());

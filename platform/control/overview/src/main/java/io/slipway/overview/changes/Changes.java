@@ -25,7 +25,7 @@ public final class Changes {
 
     /** Adds an id. Many ids of a kind are replaced by {@link #ANY}, so that a report stays small. */
     public void add(String kind, String id) {
-        Set<String> known = ids.computeIfAbsent(kind, unused -> new TreeSet<>());
+        Set<String> known = ids.computeIfAbsent(kind, _ -> new TreeSet<>());
         if (!known.contains(ANY) && known.add(id) && (known.size() > IDS_MAX || id.equals(ANY))) {
             known.clear();
             known.add(ANY);

@@ -98,7 +98,7 @@ public final class MasterNames implements Names {
         Collections.rotate(candidates, -Math.max(0, candidates.indexOf(answered)));
         CompletableFuture<Found> result = new CompletableFuture<>();
         asked.put(name, result);
-        CompletableFuture<?> unused = ask(
+        CompletableFuture<?> _ = ask(
                         HttpRequest.get(PATH + new Query(Map.of("name", List.of(name))).written()), candidates)
                 .whenComplete((found, failure) -> {
                     ended(name, found, now);

@@ -69,7 +69,7 @@ final class Observers implements AutoCloseable {
                 Clock.system());
         AtomicReference<List<Answer>> last = new AtomicReference<>(List.of());
         return ip -> {
-            var unused = names.find(NAME).thenAccept(found -> last.set(found.answers()));
+            var _ = names.find(NAME).thenAccept(found -> last.set(found.answers()));
             return Objects.requireNonNull(last.get()).contains(new Answer.Address(ip));
         };
     }
@@ -98,7 +98,7 @@ final class Observers implements AutoCloseable {
     }
 
     private void poll(String version, AtomicReference<List<String>> ready) {
-        var unused = master.send(HttpRequest.get("/net/v1/endpoints?since=" + version))
+        var _ = master.send(HttpRequest.get("/net/v1/endpoints?since=" + version))
                 .thenAccept(response -> {
                     JsonNode page = Json.parse(response.body());
                     ready.set(page.required("apps")
