@@ -125,6 +125,24 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>slipway-client</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>info.picocli</groupId>
+            <artifactId>picocli</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-cli</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-node</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>slipway-testing</artifactId>
             <scope>test</scope>
         </dependency>

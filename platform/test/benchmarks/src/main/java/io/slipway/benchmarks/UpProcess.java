@@ -43,7 +43,8 @@ public final class UpProcess implements AutoCloseable {
         return start(home, up);
     }
 
-    private static UpProcess start(Path home, ProcessBuilder command) throws IOException {
+    /** Starts a command that serves from {@code home}, and waits until it is ready. */
+    public static UpProcess start(Path home, ProcessBuilder command) throws IOException {
         Path output = home.resolveSibling(home.getFileName() + ".out");
         Process process = command.redirectErrorStream(true)
                 .redirectOutput(output.toFile())
@@ -74,6 +75,11 @@ public final class UpProcess implements AutoCloseable {
     /** Its front door. */
     public String url() {
         return url;
+    }
+
+    /** Returns the id of the process. */
+    public long pid() {
+        return process.pid();
     }
 
     @Override

@@ -73,19 +73,30 @@ public final class WebUi {
     /** Runs it. */
     public static void main(String[] arguments) throws IOException {
         Arguments given = Arguments.of(arguments, 10_000, 11);
-        BrowserType.LaunchOptions options = new BrowserType.LaunchOptions()
-                .setExecutablePath(chromium())
-                .setArgs(List.of("--no-proxy-server", "--disable-gpu"));
         Path folder = Files.createTempDirectory("slipway-ui");
         try (UpProcess up = UpProcess.start(folder.resolve("home"));
-                Playwright playwright = Playwright.create(
-                        new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")))) {
-            Browser browser = playwright.chromium().launch(options);
+                Playwright playwright = playwright()) {
+            Browser browser = browser(playwright);
             list(browser, up.url(), given);
             paint(browser, up.url(), given);
         } finally {
             FileTree.delete(folder);
         }
+    }
+
+    /** Starts Playwright, which downloads no browser. */
+    public static Playwright playwright() {
+        return Playwright.create(
+                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+    }
+
+    /** Starts the machine's Chromium. */
+    public static Browser browser(Playwright playwright) {
+        return playwright
+                .chromium()
+                .launch(new BrowserType.LaunchOptions()
+                        .setExecutablePath(chromium())
+                        .setArgs(List.of("--no-proxy-server", "--disable-gpu")));
     }
 
     private static Path chromium() {
