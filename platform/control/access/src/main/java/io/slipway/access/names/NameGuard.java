@@ -46,6 +46,10 @@ public final class NameGuard {
     private final Supplier<Set<PathId>> developed;
     private final Metrics metrics;
     private volatile NameIndex latest = NameIndex.EMPTY;
+    private @Nullable Survey survey;
+
+    /** The conflicts of all apps and pods, and what they were found from. */
+    private record Survey(Group root, TeamsView teams, Set<PathId> developed, List<NameConflict> conflicts) {}
 
     /** @param developed the paths of which somebody is a developer */
     public NameGuard(Supplier<TeamsView> teams, Supplier<Set<PathId>> developed, Metrics metrics) {
@@ -191,8 +195,23 @@ public final class NameGuard {
                         .toList();
     }
 
-    /** The names that apps and pods have although they belong to another top-level path. */
-    public List<NameConflict> conflicts(Group root) {
+    /**
+     * Returns the names that apps and pods have although they belong to another top-level path. The result is kept
+     * until something changes, because an export asks for it once for each team.
+     */
+    public synchronized List<NameConflict> conflicts(Group root) {
+        TeamsView view = teams.get();
+        Set<PathId> paths = developed.get();
+        if (survey == null
+                || !survey.root.equals(root)
+                || !survey.teams.equals(view)
+                || !survey.developed.equals(paths)) {
+            survey = new Survey(root, view, paths, findConflicts(root));
+        }
+        return survey.conflicts;
+    }
+
+    private List<NameConflict> findConflicts(Group root) {
         NameOwners owners = owners(index(root));
         return root.allRunSpecs()
                 .flatMap(spec -> asked(spec).stream()

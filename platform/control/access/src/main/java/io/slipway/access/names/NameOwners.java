@@ -12,7 +12,9 @@ import io.slipway.marathonapi.VipLabel;
 import io.slipway.runtime.text.DnsLabels;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -30,8 +32,19 @@ import java.util.stream.IntStream;
  * A wildcard host needs a reservation, because it takes all free hosts of its domain.
  *
  * @param granted whether somebody is a developer in this top-level name
+ * @param reservers the teams that have reserved a name, by its kind
  */
-record NameOwners(TeamsView teams, NameIndex index, Predicate<String> granted) {
+record NameOwners(TeamsView teams, NameIndex index, Predicate<String> granted, Map<Kind, List<Team>> reservers) {
+    NameOwners(TeamsView teams, NameIndex index, Predicate<String> granted) {
+        this(teams, index, granted, new EnumMap<>(Kind.class));
+        for (Team team : teams.all()) {
+            team.names().stream()
+                    .map(reserved -> reserved.name().kind())
+                    .distinct()
+                    .forEach(kind -> reservers.computeIfAbsent(kind, _ -> new ArrayList<>()).add(team));
+        }
+    }
+
     /** All whose title stands against this use, the strongest first. */
     List<NameConflict> against(PathId workload, NameUse use) {
         String own = TeamsView.topLevel(workload);
@@ -74,11 +87,12 @@ record NameOwners(TeamsView teams, NameIndex index, Predicate<String> granted) {
 
     /** The team whose reservation decides, and those with service names that this one would hide. */
     private List<Team> reserving(NetworkName name) {
-        Optional<Team> nearest = teams.all().stream()
+        List<Team> candidates = reservers.getOrDefault(name.kind(), List.of());
+        Optional<Team> nearest = candidates.stream()
                 .filter(team -> specificity(team, name) > 0)
                 .max(Comparator.comparingInt(team -> specificity(team, name)));
         return nearest.map(List::of)
-                .orElseGet(() -> teams.all().stream()
+                .orElseGet(() -> candidates.stream()
                         .filter(team ->
                                 team.names().stream().anyMatch(one -> one.name().collidesWith(name)))
                         .toList());

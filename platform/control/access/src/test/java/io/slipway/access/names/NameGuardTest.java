@@ -298,4 +298,25 @@ class NameGuardTest {
         root = with(app("/shopnew", "fixed", "broker:9092"));
         refused("fixed", "node:9042", "is taken by /shopnew");
     }
+
+    @Test
+    void looksForConflictsAgainOnlyAfterAChange() {
+        reserve("shop", "host:bank.example");
+        List<NameConflict> found = guard.conflicts(root);
+
+        assertThat(found).hasSize(1).isSameAs(guard.conflicts(root));
+        reserve("lab", "vip:203.0.113.7");
+        assertThat(guard.conflicts(root)).hasSize(2);
+        assertThat(guard.conflicts(with(app("/bank/api", "VHOST", "other.example")))).hasSize(1);
+    }
+
+    @Test
+    void comparesANameOnlyWithTheTeamsThatReserveItsKind() {
+        reserve("shop", "host:shop.example");
+        reserve("lab", "vip:203.0.113.7");
+
+        assertThat(new NameOwners(teams, NameIndex.EMPTY, _ -> false).reservers())
+                .containsOnlyKeys(NetworkName.Kind.HOST, NetworkName.Kind.VIP)
+                .allSatisfy((_, reservers) -> assertThat(reservers).hasSize(1));
+    }
 }
