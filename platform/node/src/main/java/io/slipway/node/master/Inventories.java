@@ -6,6 +6,7 @@ import io.slipway.jobs.Jobs;
 import io.slipway.jobs.definition.JobApp;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.master.Master;
 import io.slipway.master.tasks.Task;
@@ -13,22 +14,24 @@ import io.slipway.master.view.FrameworkView;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.scheduler.Scheduler;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Collects from the components of the leader all that policies apply to. */
+/** Collects from the components of the leader all that policies apply to at or below a path. */
 record Inventories(Master master, Scheduler scheduler, Jobs jobs, Auth auth)
-        implements Supplier<CompletableFuture<Inventory>> {
+        implements Function<PathId, CompletableFuture<Inventory>> {
     @Override
-    public CompletableFuture<Inventory> get() {
+    public CompletableFuture<Inventory> apply(PathId path) {
         return master.view()
                 .thenCombineAsync(
                         jobs.read(),
                         (view, known) -> new Inventory(
+                                path,
                                 scheduler
                                         .groups()
                                         .orElseThrow(() -> new NotLeadingException("the scheduler has not taken over")),
                                 known.jobs().values().stream()
+                                        .filter(entry -> entry.job().path().isWithin(path))
                                         .flatMap(Inventories::asApp)
                                         .toList(),
                                 view.frameworks().stream()

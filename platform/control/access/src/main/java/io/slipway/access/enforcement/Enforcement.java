@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,7 +43,7 @@ public final class Enforcement {
     private final NameGuard names;
     private final DiskQuotas disks;
     private final ChangeReview limits;
-    private final Supplier<CompletableFuture<Inventory>> inventory;
+    private final Function<PathId, CompletableFuture<Inventory>> inventory;
     private final ComponentContext context;
 
     /**
@@ -57,7 +57,7 @@ public final class Enforcement {
             NameGuard names,
             DiskQuotas disks,
             ChangeReview limits,
-            Supplier<CompletableFuture<Inventory>> inventory) {
+            Function<PathId, CompletableFuture<Inventory>> inventory) {
         this.context = context;
         this.policies = policies;
         this.teams = teams;
@@ -144,7 +144,7 @@ public final class Enforcement {
         CompletableFuture<Void> users = assignUsers(workloads.stream().map(Workload::path));
         return developed.isEmpty()
                 ? users
-                : users.thenCompose(done -> inventory.get())
+                : users.thenCompose(done -> inventory.apply(PathId.ROOT))
                         .thenApplyAsync(present -> toConfine(who, developed, present))
                         .thenCompose(paths ->
                                 policies.change(state -> new Policies.Changed<>(confined(state, paths), paths)))
@@ -186,13 +186,13 @@ public final class Enforcement {
 
     CompletableFuture<Report> report() {
         return inventory
-                .get()
+                .apply(PathId.ROOT)
                 .thenApplyAsync(present -> Report.of(present, judge()).withNames(names.report(present.root())));
     }
 
     /** Users are assigned first, so that no task is refused for the lack of one. */
     CompletableFuture<Report> change(Identity who, PolicyChange change) {
-        return inventory.get().thenComposeAsync(present -> {
+        return inventory.apply(PathId.ROOT).thenComposeAsync(present -> {
             Report expected = change.applyTo(judge(), present).answer();
             if (change.body().dryRun()) {
                 return CompletableFuture.completedFuture(expected);
@@ -208,7 +208,7 @@ public final class Enforcement {
 
     /** Fails with an {@link ApiError} that lists the workloads which a new team at this path would affect. */
     public CompletableFuture<Void> checkTeam(PathId path) {
-        return inventory.get().thenAcceptAsync(present -> {
+        return inventory.apply(path).thenAcceptAsync(present -> {
             Judge before = judge();
             Report report = Report.ofChange(
                     present.workloads(), before, before.with(before.policies().with(path, Policy::asConfined)));

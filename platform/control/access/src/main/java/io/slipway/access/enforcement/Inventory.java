@@ -8,6 +8,7 @@ import io.slipway.access.policy.Wish;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.TaskInfo;
@@ -15,22 +16,26 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * All that can start commands in a cluster at one moment.
  *
+ * @param scope the path outside of which apps, pods and jobs are left out
  * @param jobs as apps
  * @param developed the paths of which somebody is a developer
  */
-public record Inventory(Group root, List<AppDefinition> jobs, List<Running> frameworks, Set<PathId> developed) {
+public record Inventory(
+        PathId scope, Group root, List<AppDefinition> jobs, List<Running> frameworks, Set<PathId> developed) {
     /** A framework with its tasks that have not ended. */
     public record Running(FrameworkInfo framework, List<TaskInfo> tasks) {}
 
     /** What other frameworks than the built-in ones ask for is only known from their present tasks. */
     List<Workload> workloads() {
         List<Workload> all = new ArrayList<>();
-        root.allApps().values().forEach(app -> all.add(Workload.of(app)));
-        root.allPods().values().forEach(pod -> all.add(Workload.of(pod)));
+        Stream.<RunSpec>concat(root.allApps().values().stream(), root.allPods().values().stream())
+                .filter(spec -> spec.id().isWithin(scope))
+                .forEach(spec -> all.add(Workload.of(spec)));
         jobs.forEach(job -> all.add(Workload.ofJob(job)));
         for (Running running : frameworks) {
             PathId path = FrameworkPaths.of(running.framework());
