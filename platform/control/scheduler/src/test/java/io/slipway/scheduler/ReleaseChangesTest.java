@@ -20,6 +20,7 @@ import io.slipway.scheduler.operations.SchedulerApi.StartedRelease;
 import io.slipway.scheduler.release.ReleaseStatus.State;
 import io.slipway.scheduler.tags.ImageUse;
 import io.slipway.scheduler.tags.TagResolver;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -308,5 +309,24 @@ class ReleaseChangesTest {
                 .singleElement()
                 .asString()
                 .contains("the virtual IP of /api divides only new connections");
+    }
+
+    @Test
+    void theWorkOfADryRunGrowsNoFasterThanItsApps() {
+        long _ = allocatedByDryRun(10); // The first run loads the classes.
+
+        assertThat(allocatedByDryRun(800)).isLessThan(12 * allocatedByDryRun(100));
+    }
+
+    private static long allocatedByDryRun(int count) {
+        ReleaseCluster own = new ReleaseCluster();
+        String[] apps = IntStream.range(0, count)
+                .mapToObj(i -> "{'id':'/g" + i % 40 + "/a" + i + "','cmd':'run','instances':0,'portDefinitions':[]}")
+                .toArray(String[]::new);
+        own.live(apps);
+        var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        assertThat(own.dryRun(apps).changes()).hasSize(count);
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 }

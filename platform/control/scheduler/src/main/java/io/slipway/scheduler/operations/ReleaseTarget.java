@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +43,8 @@ final class ReleaseTarget {
 
     private final SchedulerCore core;
     private final ReleaseRequest request;
+    private final Set<PathId> versioned;
+    private final int members;
     private final Instant version;
     private final Group requested;
     private final ReleaseImages images;
@@ -61,6 +64,8 @@ final class ReleaseTarget {
         this.core = deployer.builder().core();
         this.version = deployer.version();
         this.request = request;
+        this.versioned = versioned(request);
+        this.members = request.ids().size();
         this.requested = requested;
         this.tree = requested;
         this.jobs = jobs;
@@ -86,20 +91,26 @@ final class ReleaseTarget {
 
     /** The definitions whose tags have to be resolved: all but those that restore known digests. */
     static List<RunSpec> unresolved(SchedulerCore core, ReleaseRequest request, Group requested) {
+        Set<PathId> versioned = versioned(request);
         return specs(request, requested).stream()
-                .filter(spec -> restored(core, request, spec).isEmpty())
+                .filter(spec -> restored(core, versioned, spec).isEmpty())
                 .toList();
     }
 
-    private static boolean namesVersion(SchedulerCore core, ReleaseRequest request, RunSpec spec) {
-        boolean named = spec instanceof PodDefinition
-                || request.versions().containsKey(spec.id())
-                || request.apps().stream().anyMatch(app -> app.id().equals(spec.id()) && app.rollbackTo() != null);
+    /** Returns the apps for which the request names a version. */
+    private static Set<PathId> versioned(ReleaseRequest request) {
+        Set<PathId> ids = new HashSet<>(request.versions().keySet());
+        request.apps().stream().filter(app -> app.rollbackTo() != null).forEach(app -> ids.add(app.id()));
+        return ids;
+    }
+
+    private static boolean namesVersion(SchedulerCore core, Set<PathId> versioned, RunSpec spec) {
+        boolean named = spec instanceof PodDefinition || versioned.contains(spec.id());
         return named && RestoredImages.named(core, spec).isPresent();
     }
 
-    private static Map<String, String> restored(SchedulerCore core, ReleaseRequest request, RunSpec spec) {
-        return namesVersion(core, request, spec)
+    private static Map<String, String> restored(SchedulerCore core, Set<PathId> versioned, RunSpec spec) {
+        return namesVersion(core, versioned, spec)
                 ? RestoredImages.named(core, spec).map(core.images()::digests).orElse(Map.of())
                 : Map.of();
     }
@@ -127,7 +138,7 @@ final class ReleaseTarget {
         if (before == null) {
             return;
         }
-        Map<String, String> restored = restored(core, request, given);
+        Map<String, String> restored = restored(core, versioned, given);
         Map<String, String> running = core.images().digests(before);
         List<String> moved = restored.isEmpty()
                 ? images.moved(before, given)
@@ -151,7 +162,7 @@ final class ReleaseTarget {
             }
         }
         if (restored.isEmpty()
-                && namesVersion(core, request, given)
+                && namesVersion(core, versioned, given)
                 && !images.noted(given)
                         .entrySet()
                         .containsAll(ReleaseLabels.digests(given).entrySet())) {
@@ -166,7 +177,7 @@ final class ReleaseTarget {
     /** A new image of a database must not prevent the canary of the app beside it, unless the release depends on it. */
     private boolean staysOutOfSteps(RunSpec spec) {
         return request.policy().staging() != null
-                && request.ids().size() > 1
+                && members > 1
                 && stopsFirst(spec)
                 && ImageUse.of(spec).stream()
                         .noneMatch(use ->
@@ -203,11 +214,11 @@ final class ReleaseTarget {
                 Stream.of(ReleaseLabels.COMMIT, ReleaseLabels.BUILD).anyMatch(isNew)
                         ? mayRunOtherCode(after)
                         : Optional.empty();
-        if (staged && request.ids().size() > 1 && stopsFirst(after)) {
+        if (staged && members > 1 && stopsFirst(after)) {
             unknown.ifPresent(why -> warn(
                     after, "", " cannot run in two versions, so only a rolling release replaces its tasks: " + why));
             return;
-        } else if (isComposed(after) || (staged && request.ids().size() > 1 && anyRestarts)) {
+        } else if (isComposed(after) || (staged && members > 1 && anyRestarts)) {
             unknown.ifPresent(reasons(after.id())::add);
             return;
         }
@@ -215,12 +226,12 @@ final class ReleaseTarget {
         boolean fetches = !fetched.isEmpty();
         boolean onlyCommit = isNew.test(ReleaseLabels.COMMIT) && !after.labels().containsKey(ReleaseLabels.ARTIFACT);
         boolean mayRunIt =
-                request.ids().size() == 1 || (stopsFirst(after) ? fetches && !anyRestarts : fetches || !anyRestarts);
+                members == 1 || (stopsFirst(after) ? fetches && !anyRestarts : fetches || !anyRestarts);
         if (isNew.test(ReleaseLabels.ARTIFACT) && mayRunIt) {
             reasons(after.id()).add("the artifact has changed");
         } else if (ReleaseLabels.OF_BUILD.stream().anyMatch(isNew)
                 && images.isUncertain(after)
-                && restored(core, request, given(change)).isEmpty()) {
+                && restored(core, versioned, given(change)).isEmpty()) {
             reasons(after.id()).add("this build may have a new image");
         } else if (onlyCommit && jobs.stream().anyMatch(job -> !Collections.disjoint(fetched(job.app()), fetched))) {
             reasons(after.id()).add("a job of this build fetches the same file, which may be new");
@@ -240,7 +251,7 @@ final class ReleaseTarget {
             return Optional.of("the build is new, and it downloads a file without a checksum");
         }
         return Optional.of("the build is new, and it has no image")
-                .filter(any -> request.ids().size() == 1 && tasks.stream().anyMatch(task -> task.image() == null));
+                .filter(any -> members == 1 && tasks.stream().anyMatch(task -> task.image() == null));
     }
 
     private static boolean downloadsUnchecked(ContainerTemplate.Program program) {
@@ -262,7 +273,7 @@ final class ReleaseTarget {
         RunSpec before = change.before();
         RunSpec after = change.after();
         if (before != null
-                && namesVersion(core, request, given(change))
+                && namesVersion(core, versioned, given(change))
                 && !fetched(after).isEmpty()
                 && fetched(after).equals(fetched(before))
                 && !Objects.equals(
@@ -287,7 +298,7 @@ final class ReleaseTarget {
                     change.after());
 
         } else {
-            Map<String, String> restored = restored(core, request, given(change));
+            Map<String, String> restored = restored(core, versioned, given(change));
             next = Versions.restarted(
                     restored.isEmpty()
                             ? ReleaseLabels.withDigests(change.after(), images.noted(change.after()))
