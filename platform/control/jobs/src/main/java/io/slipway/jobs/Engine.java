@@ -390,10 +390,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         requested = ready();
         registered = new TreeSet<>(requested.values());
         registered.add(Resources.UNRESERVED);
-        core.state()
-                .jobs()
-                .values()
-                .forEach(entry -> entry.runs().values().forEach(run -> role(run).ifPresent(registered::add)));
+        core.state().runs().forEach(run -> role(run).ifPresent(registered::add));
         FrameworkInfo framework = new FrameworkInfo(
                 core.state().frameworkId(),
                 "metronome",
@@ -473,8 +470,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     }
 
     private Stream<Attempt> tasks() {
-        return core.state().jobs().values().stream()
-                .flatMap(entry -> entry.runs().values().stream())
+        return core.state().runs()
                 .flatMap(run -> run.task().stream());
     }
 

@@ -49,9 +49,8 @@ public final class JobPriorities implements PriorityReporter.Source {
 
     /** Whether a job with a priority has a run. */
     public static boolean matter(JobsState state) {
-        return state.jobs().values().stream()
-                .anyMatch(entry -> !entry.runs().isEmpty()
-                        && entry.job().run().scheduling().preempts());
+        return state.active().values().stream()
+                .anyMatch(entry -> entry.job().run().scheduling().preempts());
     }
 
     @Override
@@ -93,8 +92,7 @@ public final class JobPriorities implements PriorityReporter.Source {
     /** So a new master takes the victims of the one before. */
     @Override
     public Call.PreemptionTerms terms() {
-        Set<TaskId> stopping = state.get().jobs().values().stream()
-                .flatMap(entry -> entry.runs().values().stream())
+        Set<TaskId> stopping = state.get().runs()
                 .flatMap(run -> run.task().stream())
                 .filter(Attempt::preempted)
                 .map(Attempt::taskId)

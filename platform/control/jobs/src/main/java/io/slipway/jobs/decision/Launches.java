@@ -90,8 +90,7 @@ public final class Launches {
 
     /** The runs that can be launched now, the oldest first. */
     public static List<Run> ready(JobsState state, Instant now) {
-        return state.jobs().values().stream()
-                .flatMap(entry -> entry.runs().values().stream())
+        return state.runs()
                 .filter(run -> run.needsTask()
                         && run.readyAt() != null
                         && !run.readyAt().isAfter(now))

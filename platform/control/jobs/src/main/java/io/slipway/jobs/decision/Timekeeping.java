@@ -77,7 +77,7 @@ public final class Timekeeping {
                 }
             }
         }
-        for (JobEntry entry : changes.state().jobs().values()) {
+        for (JobEntry entry : changes.state().active().values()) {
             for (Run run : entry.runs().values()) {
                 // The end of one run can change others.
                 Run present = changes.job(entry.job().id())
@@ -168,7 +168,7 @@ public final class Timekeeping {
 
     /** Repeats the kills of runs that are being stopped, because a call to the master can get lost. */
     public static void repeatKills(Changes changes) {
-        for (JobEntry entry : changes.state().jobs().values()) {
+        for (JobEntry entry : changes.state().active().values()) {
             for (Run run : entry.runs().values()) {
                 if (run.stopping() != null
                         || run.task().filter(Attempt::preempted).isPresent()) {

@@ -2,11 +2,13 @@ package io.slipway.jobs.state;
 
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.runtime.collections.PersistentMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,20 +16,36 @@ import org.jspecify.annotations.Nullable;
  *
  * @param frameworkId the id at the master; null before the first subscription
  * @param jobs the jobs by id
+ * @param active those of them that have a run, so that a search for runs does not visit all jobs
  */
-public record JobsState(@Nullable FrameworkId frameworkId, PersistentMap<String, JobEntry> jobs) {
+public record JobsState(
+        @Nullable FrameworkId frameworkId,
+        PersistentMap<String, JobEntry> jobs,
+        PersistentMap<String, JobEntry> active) {
     /** No jobs. */
     public static final JobsState EMPTY = new JobsState(null, PersistentMap.of());
+
+    /** Creates the state of these jobs, and finds the active ones. */
+    public JobsState(@Nullable FrameworkId frameworkId, PersistentMap<String, JobEntry> jobs) {
+        this(frameworkId, jobs, withRuns(jobs));
+    }
+
+    private static PersistentMap<String, JobEntry> withRuns(Map<String, JobEntry> jobs) {
+        Map<String, JobEntry> active = new HashMap<>(jobs);
+        active.values().removeIf(entry -> entry.runs().isEmpty());
+        return PersistentMap.copyOf(active);
+    }
 
     /** The state after a record. Records about jobs that were removed have no effect. */
     public JobsState apply(JobsRecord record) {
         return switch (record) {
-            case JobsRecord.FrameworkIdChanged changed -> new JobsState(changed.id(), jobs);
+            case JobsRecord.FrameworkIdChanged changed -> new JobsState(changed.id(), jobs, active);
             case JobsRecord.JobPut put -> {
                 JobEntry before = jobs.get(put.job().id());
                 yield with(before == null ? JobEntry.of(put.job()) : before.with(put.job()));
             }
-            case JobsRecord.JobRemoved removed -> new JobsState(frameworkId, jobs.without(removed.job()));
+            case JobsRecord.JobRemoved removed ->
+                new JobsState(frameworkId, jobs.without(removed.job()), active.without(removed.job()));
             case JobsRecord.SchedulePut put -> {
                 JobEntry entry = jobs.get(put.job());
                 yield entry == null ? this : with(entry.with(put.schedule(), put.lastNominal()));
@@ -44,8 +62,15 @@ public record JobsState(@Nullable FrameworkId frameworkId, PersistentMap<String,
         };
     }
 
+    /** Returns the runs that have not ended. */
+    public Stream<Run> runs() {
+        return active.values().stream().flatMap(entry -> entry.runs().values().stream());
+    }
+
     private JobsState with(JobEntry entry) {
-        return new JobsState(frameworkId, jobs.with(entry.job().id(), entry));
+        String id = entry.job().id();
+        PersistentMap<String, JobEntry> withRuns = entry.runs().isEmpty() ? active.without(id) : active.with(id, entry);
+        return new JobsState(frameworkId, jobs.with(id, entry), withRuns);
     }
 
     private JobsState withRun(Run run) {

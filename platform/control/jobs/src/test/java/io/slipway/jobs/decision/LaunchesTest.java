@@ -129,4 +129,20 @@ class LaunchesTest {
 
         assertThat(job(changes, "j").runs().get("r1").task().map(Attempt::host)).contains("node-2");
     }
+
+    @Test
+    void onlyJobsWithRunsAreSearchedForRuns() {
+        JobsState state = JobsState.EMPTY;
+        for (String id : List.of("idle", "busy", "ended", "removed")) {
+            String json = "{\"id\":\"" + id + "\",\"run\":{\"cmd\":\"true\",\"cpus\":1,\"mem\":32}}";
+            Job job = JobJson.job(Json.parse(json), null).job();
+            state = id.equals("idle") ? state.apply(new JobsRecord.JobPut(job)) : with(state, job);
+        }
+        Changes changes = new Changes(state.apply(new JobsRecord.JobRemoved("removed")), NOON, new Ids(new Random(1)));
+        Run _ = Runs.end(changes, Run.created("ended", "r1", null, NOON, NOON), Run.Outcome.FAILED, "stopped");
+
+        assertThat(changes.state().active()).containsOnlyKeys("busy");
+        assertThat(Launches.ready(changes.state(), NOON)).extracting(Run::job).containsExactly("busy");
+        assertThat(new JobsState(null, changes.state().jobs())).isEqualTo(changes.state());
+    }
 }
