@@ -4,7 +4,10 @@ import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Removes secrets from the archive. A secret is the value of a name that looks like a secret's: in a JSON field, a
@@ -31,7 +35,8 @@ final class Redaction {
 
     /** {@code name = value}, {@code name: value}, {@code "name":"value"}, {@code --name value}. */
     private static final Pattern ASSIGNMENT = Pattern.compile(
-            "(?<![\\w.-])(\"?(?:--)?" + SECRET_NAME + "\"?[ \\t]*[=:][ \\t]*|--" + SECRET_NAME + "[ \\t]+)"
+            "(?<![\\w.-])(?=\"?[\\w.-]++\"?[ \\t]*[=:]|--)" // This only skips plain words quickly.
+                    + "(\"?(?:--)?" + SECRET_NAME + "\"?[ \\t]*[=:][ \\t]*|--" + SECRET_NAME + "[ \\t]+)"
                     + "(\"(?:[^\"\\\\]|\\\\.)*\"|'[^']*'|(?:(?:Bearer|Basic|token=)[ \\t]*)?[^\\s,;&\"'}\\])]+)",
             Pattern.CASE_INSENSITIVE);
 
@@ -48,6 +53,11 @@ final class Redaction {
     private static final Set<String> FILE_CONTENT = Set.of("content", "base64", "template", "parts");
 
     private final Set<String> learned = new TreeSet<>();
+
+    /** The objects of a long list repeat their names and most of their texts, so each is examined once. */
+    private final Map<String, Boolean> secretNames = new HashMap<>();
+
+    private final Map<String, Json> texts = new HashMap<>();
 
     /** Whether values with this name are hidden. */
     static boolean looksSecret(String name) {
@@ -77,11 +87,11 @@ final class Redaction {
     private Json take(String name, Json json) {
         if (json.isObject()) {
             Map<String, Json> fields = new LinkedHashMap<>();
-            boolean pair = looksSecret(json.get("key").text(""))
-                    || looksSecret(json.get("name").text(""));
+            boolean pair = isSecret(json.get("key").text(""))
+                    || isSecret(json.get("name").text(""));
             json.fields().forEach((field, value) -> {
                 boolean row = TABLES.contains(name) && value.isObject();
-                boolean secret = (looksSecret(field) && !row && !isReference(name, json, field, value))
+                boolean secret = (isSecret(field) && !row && !isReference(name, json, field, value))
                         || (pair && field.equals("value"));
                 // Config files come in any syntax, so their passwords cannot be found.
                 if (name.equals("files") && FILE_CONTENT.contains(field)) {
@@ -96,7 +106,13 @@ final class Redaction {
             return Json.array(
                     json.items().stream().map(item -> take(name, item)).toList());
         }
-        return json.text().map(text -> Json.of(takeLines(text))).orElse(json);
+        return json.text()
+                .map(text -> texts.computeIfAbsent(text, _ -> Json.of(takeLines(text))))
+                .orElse(json);
+    }
+
+    private boolean isSecret(String name) {
+        return secretNames.computeIfAbsent(name, Redaction::looksSecret);
     }
 
     /** Whether a field only refers to a secret in the secret store: this is needed for troubleshooting. */
@@ -170,9 +186,35 @@ final class Redaction {
         }
         needles.sort(Comparator.comparingInt(String::length).reversed());
         String result = text;
-        for (String needle : needles) {
+        for (String needle : occurring(needles, text)) {
             result = result.replace(needle, HIDDEN);
         }
         return result;
+    }
+
+    /** Returns the needles that occur in a text. It reads the text once, and hashes the last six characters. */
+    static List<String> occurring(List<String> needles, String text) {
+        Map<Integer, List<String>> byStart = needles.stream()
+                .collect(Collectors.groupingBy(
+                        needle -> needle.chars().limit(LEARNED_MIN).reduce(0, Redaction::rolled)));
+        BitSet starts = new BitSet();
+        byStart.keySet().forEach(starts::set);
+        Set<String> found = new HashSet<>();
+        int hash = 0;
+        for (int i = 0; i < text.length(); i++) {
+            hash = rolled(hash, text.charAt(i));
+            if (starts.get(hash)) {
+                for (String needle : byStart.getOrDefault(hash, List.of())) {
+                    if (text.startsWith(needle, i + 1 - LEARNED_MIN)) {
+                        found.add(needle);
+                    }
+                }
+            }
+        }
+        return needles.stream().filter(found::contains).toList();
+    }
+
+    private static int rolled(int hash, int character) {
+        return ((hash << 4) ^ character) & ((1 << (4 * LEARNED_MIN)) - 1);
     }
 }

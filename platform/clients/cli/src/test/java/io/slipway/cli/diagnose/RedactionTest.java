@@ -2,6 +2,8 @@ package io.slipway.cli.diagnose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,5 +74,15 @@ class RedactionTest {
     void shortSecretsAreOnlyHiddenInTheirField() {
         assertThat(redaction.take("password = abc")).isEqualTo("password = (hidden)");
         assertThat(redaction.scrub("abc")).isEqualTo("abc");
+    }
+
+    @Test
+    void replacesOnlyTheSecretsThatATextHas() {
+        List<String> secrets = IntStream.range(1000, 2000).mapToObj(i -> "sécret" + i).toList();
+        String text = "sécret1999 begins it, sécret is none, and it ends with sécret1000";
+        secrets.forEach(redaction::learn);
+
+        assertThat(Redaction.occurring(secrets, text)).containsExactly("sécret1000", "sécret1999");
+        assertThat(redaction.scrub(text)).isEqualTo("(hidden) begins it, sécret is none, and it ends with (hidden)");
     }
 }
