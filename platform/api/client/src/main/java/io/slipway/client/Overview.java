@@ -87,7 +87,8 @@ public final class Overview {
         List<Json> rows = new ArrayList<>();
         String after = "";
         do {
-            Json page = api.get(PATH + "/" + list + "&limit=200&after=" + Paths.value(after));
+            // The master builds all rows for each page. One of the previous release ignores "unpaged".
+            Json page = api.get(PATH + "/" + list + "&unpaged=true&limit=200&after=" + Paths.value(after));
             rows.addAll(page.get("items").items());
             after = page.get("next").text("");
         } while (!after.isEmpty());

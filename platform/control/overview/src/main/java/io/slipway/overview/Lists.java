@@ -158,7 +158,8 @@ final class Lists {
                         Parameter.text("status", "Only rows with these statuses, separated by commas."),
                         Parameter.text("sort", "A column; with a minus before it, the largest first."),
                         Parameter.text("after", "The field next or previous of the last answer."),
-                        Parameter.whole("limit", "At most so many rows: 100, up to 200."))
+                        Parameter.whole("limit", "At most so many rows: 100, up to 200."),
+                        Parameter.flag("unpaged", "All rows in one response, whatever the limit."))
                 .returns(200, "Page");
     }
 

@@ -22,6 +22,9 @@ public record ListQuery(
 
     private static final int LIMIT = 100;
 
+    /** This limit exceeds each list, and an offset can be added to it. */
+    private static final int UNPAGED = Integer.MAX_VALUE / 2;
+
     /**
      * Reads {@code q}, {@code status}, {@code sort}, {@code after} and {@code limit}.
      *
@@ -40,7 +43,7 @@ public record ListQuery(
                 sort.startsWith("-") ? sort.substring(1) : sort,
                 sort.startsWith("-"),
                 query.first("after").orElse(""),
-                Integer.parseInt(limit));
+                query.flag("unpaged", false) ? UNPAGED : Integer.parseInt(limit));
     }
 
     private static List<String> split(String text, String separator) {

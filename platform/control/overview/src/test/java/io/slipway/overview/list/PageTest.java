@@ -78,4 +78,13 @@ class PageTest {
         assertThatThrownBy(() -> page(rows(1), "after=%25")).hasMessageContaining("after '%'");
         assertThatThrownBy(() -> page(rows(1), "after=YQ")).hasMessageContaining("after 'YQ'");
     }
+
+    @Test
+    void anUnpagedListNeedsOneRequest() {
+        Page page = page(rows(500), "limit=200&unpaged=true");
+
+        assertThat(page.rows()).hasSize(500);
+        assertThat(page.next()).isNull();
+        assertThat(page.previous()).isNull();
+    }
 }
