@@ -3,6 +3,7 @@ package io.slipway.marathonapi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.marathonapi.catalogue.Shape;
 import org.junit.jupiter.api.Test;
 
 class JsonFieldsTest {
@@ -19,5 +20,10 @@ class JsonFieldsTest {
         assertThatThrownBy(() -> app.part("container").text("cmd"))
                 .hasMessage("fields.txt lacks the field cmd of Container");
         assertThatThrownBy(() -> app.textOrDefault("cmd")).hasMessage("cmd has no default in fields.txt");
+    }
+
+    @Test
+    void theFieldsOfAnObjectAreCollectedOnce() {
+        assertThat(new Shape.Struct("App").fields()).isSameAs(new Shape.Struct("App").fields());
     }
 }

@@ -48,19 +48,19 @@ public final class Catalogue {
                 .toList();
     }
 
-    private static Map<String, Field> fields(String object) {
+    static Map<String, Field> fields(String object) {
         return Objects.requireNonNull(FIELDS.get(object), object);
     }
 
     private static Map<String, Map<String, Field>> index() {
         Map<String, Map<String, Field>> all = new HashMap<>();
         for (String name : ENTRIES.keySet()) {
-            all.put(name, fieldsOf(name));
+            all.put(name, Collections.unmodifiableMap(fieldsOf(name)));
         }
         return all;
     }
 
-    static Map<String, Field> fieldsOf(String name) {
+    private static Map<String, Field> fieldsOf(String name) {
         Map<String, Field> fields = new LinkedHashMap<>();
         entry(name).own.forEach(field -> fields.put(field.name(), field));
         entry(name).parts.forEach(part -> fieldsOf(part).forEach(fields::putIfAbsent));

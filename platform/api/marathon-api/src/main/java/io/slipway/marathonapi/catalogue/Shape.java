@@ -78,7 +78,7 @@ public sealed interface Shape {
 
         /** By name, with those of its parts. */
         public Map<String, Field> fields() {
-            return Catalogue.fieldsOf(name);
+            return Catalogue.fields(name);
         }
     }
 

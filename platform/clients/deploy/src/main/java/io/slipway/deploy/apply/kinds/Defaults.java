@@ -6,10 +6,15 @@ import io.slipway.marathonapi.catalogue.Field;
 import io.slipway.marathonapi.catalogue.Shape;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 
 /** The defaults of the catalogue. Pure. */
 public final class Defaults {
+    private static final Pattern LITERAL = Pattern.compile("true|false|[0-9.]+");
+    private static final Set<String> KEPT_IF_EMPTY = Set.of("portDefinitions", "portMappings", "content", "name");
+
     private Defaults() {}
 
     /** An object with the defaults of its entry in the catalogue for the fields that it lacks. */
@@ -24,7 +29,7 @@ public final class Defaults {
     }
 
     private static Json value(Field field) {
-        boolean isText = field.shape() == Shape.Plain.TEXT || !field.fallback().matches("true|false|[0-9.]+");
+        boolean isText = field.shape() == Shape.Plain.TEXT || !LITERAL.matcher(field.fallback()).matches();
         return isText ? Json.of(field.fallback()) : Json.parse(field.fallback());
     }
 
@@ -68,7 +73,7 @@ public final class Defaults {
     private static boolean isUsual(Json value, Field field) {
         if (field.isRequired()
                 || field.isChosen()
-                || field.name().matches("portDefinitions|portMappings|content|name")) {
+                || KEPT_IF_EMPTY.contains(field.name())) {
             return false;
         }
         return !ObjectKind.isSet(value)
