@@ -21,6 +21,7 @@ import io.slipway.scheduler.http.Unsupported;
 import io.slipway.scheduler.http.UnsupportedPods;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,13 +37,18 @@ public final class MasterRules {
             case POD ->
                 broken(() -> UnsupportedPods.check(
                         PodSpecs.read(tree(definition), null).pod()));
-            default ->
-                Stream.concat(
-                                broken(() -> AppSpecs.apply(app(definition), null, false)).stream(),
-                                broken(() -> Unsupported.check(List.of(app(definition)))).stream())
-                        .distinct()
-                        .toList();
+            default -> checkApp(definition);
         };
+    }
+
+    private static List<Violation> checkApp(Json definition) {
+        List<Violation> violations = new ArrayList<>();
+        List<Violation> others = broken(() -> {
+            AppUpdate app = app(definition);
+            violations.addAll(broken(() -> AppSpecs.apply(app, null, false)));
+            Unsupported.check(List.of(app));
+        });
+        return Stream.concat(violations.stream(), others.stream()).distinct().toList();
     }
 
     /** A valid job with its schedules as the masters would return it, with all defaults. */
