@@ -10,6 +10,9 @@ import io.slipway.definitions.DeployException;
 import io.slipway.deploy.Caller;
 import io.slipway.deploy.DeployOptions;
 import io.slipway.deploy.Deployer;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.HttpTransport;
 import io.slipway.node.policy.PolicyCluster;
 import io.slipway.testing.Await;
 import io.slipway.testing.SlowTest;
@@ -20,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What applying a folder removes, and what it keeps. */
 @SlowTest
 class PruningTest {
+    private static final String TEAMS = "/slipway/v1/teams/";
     private static final String DB = "{id: /TEAM/db, cmd: sleep 3600, cpus: 0.1, mem: 32, volumes: ['rows:data']}";
 
     @TempDir
@@ -181,6 +187,31 @@ class PruningTest {
     }
 
     /** Another installed cluster has its own account for the installer, and would refuse this one. */
+    @Test
+    void anExportOfOneTeamReadsNoOther() {
+        List.of("one", "other").forEach(name -> cluster.ok(PolicyCluster.ADMIN, "PUT", TEAMS + name, "{}"));
+        HttpTransport admin = cluster.as(PolicyCluster.ADMIN);
+        List<String> paths = new CopyOnWriteArrayList<>();
+        HttpTransport counting = new HttpTransport() {
+            @Override
+            public CompletableFuture<HttpResponse.Full> send(HttpRequest request) {
+                paths.add(request.path());
+                return admin.send(request);
+            }
+
+            @Override
+            public StreamHandle stream(HttpRequest request, StreamListener listener) {
+                return admin.stream(request, listener);
+            }
+        };
+
+        assertThat(new Deployer(counting, cluster.url(), Caller.ofProcess(event -> said.add(event.text())), false)
+                        .export(root.resolve("one"), "/one", Optional.empty(), List.of())
+                        .files())
+                .contains("teams.yaml");
+        assertThat(paths).filteredOn(path -> path.startsWith(TEAMS)).containsExactly(TEAMS + "one");
+    }
+
     @Test
     void anExportHasNoAccountOfTheInstaller() throws IOException {
         cluster.ok(

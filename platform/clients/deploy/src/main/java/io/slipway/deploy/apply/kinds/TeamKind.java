@@ -224,7 +224,10 @@ final class TeamKind extends ObjectKind {
 
     @Override
     public Map<String, Json> export() {
-        Map<String, Json> all = new TreeMap<>(all());
+        Map<String, Json> all = new TreeMap<>();
+        cluster.teams().stream()
+                .filter(name -> Source.isWithin("/" + name, cluster.source.path()))
+                .forEach(name -> all.put(name, present(name)));
         all.replaceAll((name, team) -> {
             Map<String, Json> names = new TreeMap<>();
             List<String> hosts = new ArrayList<>();
