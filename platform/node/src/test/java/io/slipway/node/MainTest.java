@@ -12,8 +12,10 @@ import io.slipway.runtime.version.Build;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class MainTest {
     private final StringWriter out = new StringWriter();
@@ -70,5 +72,19 @@ class MainTest {
         assertThat(Cli.run(context, new String[] {"backup", "restore", "--help"}, () -> Commands.all(Map.of())))
                 .isZero();
         assertThat(out.toString()).startsWith("Usage: slipway restore");
+    }
+
+    @Test
+    void aCommandThatIsCreatedAloneHasTheHelpOfTheWholeTree() {
+        CommandLine tree = CommandTree.commandLine(context, List.of());
+        tree.getSubcommands()
+                .forEach((noun, verbs) -> verbs.getSubcommands().forEach((verb, _) -> {
+                    out.getBuffer().setLength(0);
+                    Cli.run(context, new String[] {noun, verb, "--help"}, List::of);
+                    String alone = out.toString();
+                    out.getBuffer().setLength(0);
+                    tree.execute(noun, verb, "--help");
+                    assertThat(alone).isNotEmpty().isEqualTo(out.toString());
+                }));
     }
 }

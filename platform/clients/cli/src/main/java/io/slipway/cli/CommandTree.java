@@ -56,10 +56,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The tree of all commands, for picocli. */
 public final class CommandTree {
@@ -196,11 +199,11 @@ public final class CommandTree {
         String verb = args.length < 2 ? "" : args[1];
         CommandLine line;
         if (noun.equals(MASTER) && MasterCommands.BY_NAME.containsKey(verb)) {
-            line = root(context, List.of(), Map.of(MASTER, MasterCommands.class));
+            line = root(context, List.of(), Map.of(MASTER, MasterCommands.class), "");
         } else if (NOUNS.containsKey(noun)) {
-            line = root(context, List.of(), Map.of(noun, NOUNS.get(noun)));
+            line = root(context, List.of(), Map.of(noun, NOUNS.get(noun)), verb);
         } else {
-            line = root(context, more.get(), Map.of());
+            line = root(context, more.get(), Map.of(), "");
             if (noun.equals(COMPLETION) || !line.getSubcommands().containsKey(noun)) {
                 if (asksForPage(given, noun)) {
                     return HelpTopics.ofProcess(context).show(noun);
@@ -239,10 +242,30 @@ public final class CommandTree {
 
     /** The whole command tree, with the commands in {@code more} first. */
     public static CommandLine commandLine(Context context, List<Object> more) {
-        return root(context, more, NOUNS);
+        return root(context, more, NOUNS, "");
     }
 
-    private static CommandLine root(Context context, List<Object> more, Map<String, Class<?>> nouns) {
+    /**
+     * Creates a noun with its verbs. If it has no options and does nothing by itself, it only gets the called verb,
+     * because picocli needs longer to inspect all verbs than most of them need to run.
+     */
+    static CommandLine noun(String name, Class<?> type, String called, CommandLine.IFactory factory) {
+        if (type.getDeclaredFields().length == 0 && type.getSuperclass() == Object.class) {
+            Optional<Class<?>> verb = Stream.concat(
+                            Stream.of(type.getAnnotation(Command.class).subcommands()), WorkloadVerbs.of(name))
+                    .filter(one -> one.getAnnotation(Command.class).name().equals(called))
+                    .findFirst();
+            if (verb.isPresent()) {
+                return new CommandLine(CommandSpec.create().name(name), factory)
+                        .addSubcommand(new CommandLine(verb.get(), factory));
+            }
+        }
+        CommandLine noun = new CommandLine(type, factory);
+        WorkloadVerbs.of(name).forEach(verb -> noun.addSubcommand(new CommandLine(verb, factory)));
+        return noun;
+    }
+
+    private static CommandLine root(Context context, List<Object> more, Map<String, Class<?>> nouns, String called) {
         CommandLine.IFactory factory = CommandLines.factory(context);
         CommandLine line = new CommandLine(new Slipway(), factory);
         more.forEach(line::addSubcommand);
@@ -251,9 +274,10 @@ public final class CommandTree {
             MasterCommands.NAMES.forEach(
                     verb -> runs.addSubcommand(verb, new CommandLine(MasterCommands.BY_NAME.get(verb), factory)));
         }
-        nouns.forEach((name, type) -> line.addSubcommand(name, new CommandLine(type, factory)));
-        line.addSubcommand(COMPLETION, new CommandLine(CompletionCommand.class, factory));
-        WorkloadVerbs.addTo(line, factory);
+        nouns.forEach((name, type) -> line.addSubcommand(name, noun(name, type, called, factory)));
+        if (nouns.size() != 1) {
+            line.addSubcommand(COMPLETION, new CommandLine(CompletionCommand.class, factory));
+        }
         line.getSubcommands().values().forEach(Verbs::complete);
         Headings.addTo(line);
         CommandLines.configure(

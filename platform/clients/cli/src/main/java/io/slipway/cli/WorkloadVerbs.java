@@ -23,7 +23,6 @@ import io.slipway.cli.deploy.AppHistory;
 import io.slipway.cli.deploy.AppRollback;
 import java.util.List;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 
 /** Gives apps, pods and jobs their common commands. Each is one class, which asks for the noun above it. */
 final class WorkloadVerbs {
@@ -52,13 +51,12 @@ final class WorkloadVerbs {
 
     private WorkloadVerbs() {}
 
-    static void addTo(CommandLine root, CommandLine.IFactory factory) {
-        for (String name : List.of("app", "pod", "job")) {
-            CommandLine noun = root.getSubcommands().get(name);
-            if (noun != null) {
-                Stream.concat(name.equals("job") ? Stream.empty() : OF_DEPLOYED.stream(), OF_TASKS.stream())
-                        .forEach(verb -> noun.addSubcommand(new CommandLine(verb, factory)));
-            }
-        }
+    /** Returns the verbs that a noun gets. */
+    static Stream<Class<?>> of(String noun) {
+        return switch (noun) {
+            case "app", "pod" -> Stream.concat(OF_DEPLOYED.stream(), OF_TASKS.stream());
+            case "job" -> OF_TASKS.stream();
+            default -> Stream.empty();
+        };
     }
 }
