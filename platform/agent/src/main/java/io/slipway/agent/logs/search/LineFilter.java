@@ -33,7 +33,11 @@ public record LineFilter(String grep, boolean fixed, boolean ignoreCase) {
     private Predicate<String> text() {
         String wanted = ignoreCase ? grep.toLowerCase(Locale.ROOT) : grep;
         List<String> words = fixed ? List.of(wanted) : List.of(wanted.split("\\|", -1));
-        return line -> words.stream().anyMatch((ignoreCase ? line.toLowerCase(Locale.ROOT) : line)::contains);
+        Predicate<String> any = words.stream()
+                .<Predicate<String>>map(word -> line -> line.contains(word))
+                .reduce(Predicate::or)
+                .orElseThrow();
+        return ignoreCase ? line -> any.test(line.toLowerCase(Locale.ROOT)) : any;
     }
 
     private Predicate<String> expression() {
