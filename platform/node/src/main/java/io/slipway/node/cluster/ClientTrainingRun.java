@@ -79,6 +79,7 @@ final class ClientTrainingRun {
 
     private void runCommands(String url) throws IOException {
         Path app = Files.writeString(folder.resolve("app.json"), TrainingRun.APP);
+        Path yaml = Files.writeString(folder.resolve("app.yaml"), "id: /other\ncmd: sleep 600\nmem: 16Mi\n");
         for (List<String> arguments : List.of(
                 List.of("app", "add", "-f", app.toString(), "--wait", "--url", url),
                 List.of("status", "--url", url),
@@ -87,9 +88,15 @@ final class ClientTrainingRun {
                 List.of("app", "list", "--url", url),
                 List.of("app", "status", "/trial", "--url", url),
                 List.of("app", "tasks", "/trial", "--url", url),
+                List.of("app", "show", "/trial", "--url", url),
+                List.of("app", "log", "/trial", "--url", url),
+                List.of("app", "update", "/trial", "mem=32", "--url", url),
+                List.of("deploy", "-f", yaml.toString(), "--dry-run", "--url", url),
+                List.of("job", "list", "--url", url),
+                List.of("events", "--url", url),
                 List.of("package", "search", "--url", url),
                 List.of("node", "list", "--url", url),
-                List.of("app", "remove", "/trial", "--wait", "--url", url))) {
+                List.of("app", "remove", "/trial", "--wait", "--force", "--url", url))) {
             int exitCode = command.applyAsInt(arguments.toArray(new String[0]));
             if (exitCode != 0) {
                 throw new IOException(String.join(" ", arguments) + " exited with " + exitCode);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * The training runs for the class-data archives (CDS) of the launcher. Each uses one kind of process once, so that the
@@ -47,29 +48,36 @@ public final class TrainingRun {
     public static int run(String kind, ToIntFunction<String[]> command) {
         Path home = temporaryFolder();
         try {
-            return kind.equals("client") ? new ClientTrainingRun(home, command).run() : server(home);
+            return kind.equals("client") ? new ClientTrainingRun(home, command).run() : server(home, command);
         } finally {
             delete(home);
         }
     }
 
-    private static int server(Path home) {
+    private static int server(Path home, ToIntFunction<String[]> command) {
         Logging.toFile(home);
         UpSettings settings =
                 UpSettings.of(home, "127.0.0.1", 0, 1, Optional.of("cpus:1;mem:512;disk:512"), List.of(), true);
         try (LocalCluster cluster = LocalCluster.start(settings, Clock.system(), reason -> {})) {
-            use(cluster);
+            use(cluster, home, command);
         }
         return 0;
     }
 
-    private static void use(LocalCluster cluster) {
+    private static void use(LocalCluster cluster, Path home, ToIntFunction<String[]> command) {
         HttpTransport frontDoor = new AuthorizedTransport(
                 new NetworkTransport(URI.create(cluster.url())),
                 "token=" + cluster.ownerToken().orElseThrow());
         frontDoor.send(HttpRequest.json("POST", "/v2/apps", APP)).join();
         for (String path : List.of("/v2/apps/trial", "/v2/groups", "/v2/queue", "/mesos/state", "/mesos/slaves", "/")) {
             frontDoor.send(HttpRequest.get(path)).join();
+        }
+        // These commands have the class path of the servers, and use their archive.
+        String folder = home.resolve("export").toString();
+        for (List<String> words : List.of(
+                List.of("export", folder), List.of("validate", folder), List.of("apply", folder, "--dry-run"))) {
+            command.applyAsInt(Stream.concat(words.stream(), Stream.of("--url", cluster.url()))
+                    .toArray(String[]::new));
         }
         frontDoor.send(HttpRequest.json("DELETE", "/v2/apps/trial", "")).join();
     }
