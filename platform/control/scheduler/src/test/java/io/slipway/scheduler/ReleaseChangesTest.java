@@ -314,8 +314,9 @@ class ReleaseChangesTest {
     @Test
     void theWorkOfADryRunGrowsNoFasterThanItsApps() {
         long _ = allocatedByDryRun(10); // The first run loads the classes.
+        long few = allocatedByDryRun(100);
 
-        assertThat(allocatedByDryRun(800)).isLessThan(12 * allocatedByDryRun(100));
+        assertThat(allocatedByDryRun(2000)).isLessThan(20 * few);
     }
 
     private static long allocatedByDryRun(int count) {
