@@ -32,12 +32,6 @@ import java.util.stream.Stream;
 record TunnelPaths(Fleet fleet, String clusterName, Map<HostSpec, Facts> facts, int port, int mtu) {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    private static final String LISTEN = """
-            cd %s || exit
-            nohup %s listen 120 0.0.0.0 %d >out 2>&1 </dev/null &
-            i=0; while [ $i -lt 300 ] && [ ! -s out ]; do sleep 0.1; i=$((i+1)); done
-            """;
-
     /** A running agent lets only packets with its tunnel's mark leave for that port. These peers have no tunnel yet. */
     private static final String MARKED = """
             PATH=$PATH:/usr/sbin:/sbin
@@ -135,7 +129,11 @@ record TunnelPaths(Fleet fleet, String clusterName, Map<HostSpec, Facts> facts, 
 
     private String listen(HostSpec spec, Host host) {
         String folder = Probes.place(host, clusterName, DatagramProbe.class);
-        host.run(LISTEN.formatted(folder, probe(spec, folder), port), TIMEOUT);
+        host.run("""
+            cd %s || exit
+            nohup %s listen 120 0.0.0.0 %d >out 2>&1 </dev/null &
+            i=0; while [ $i -lt 300 ] && [ ! -s out ]; do sleep 0.1; i=$((i+1)); done
+            """.formatted(folder, probe(spec, folder), port), TIMEOUT);
         return folder;
     }
 

@@ -194,7 +194,7 @@ final class Reachability {
             findings.add(new Finding(
                     host.address(), "reachability", Severity.OK, ports + " ports of others", "all reachable", ""));
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     private static Finding resolver(HostSpec host, String address, String[] words) {

@@ -470,8 +470,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     }
 
     private Stream<Attempt> tasks() {
-        return core.state().runs()
-                .flatMap(run -> run.task().stream());
+        return core.state().runs().flatMap(run -> run.task().stream());
     }
 
     /** Asks after earlier decisions are durable, so that the answer cannot be older than a launch. */

@@ -41,8 +41,7 @@ public record TaskCommands(AgentRoutes agents) implements Probes.Commands {
             return read(agent, url, 0, "")
                     .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
                     .whenComplete((exit, failure) -> {
-                        CompletionStage<?> _ =
-                                agent.handle(HttpRequest.of("DELETE", url, Headers.NONE, new byte[0]));
+                        CompletionStage<?> _ = agent.handle(HttpRequest.of("DELETE", url, Headers.NONE, new byte[0]));
                     })
                     .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                             failure.getCause() instanceof TimeoutException

@@ -57,8 +57,7 @@ record CatalogNodes(VolumeCatalog catalog) implements DataNodes {
         // A listing tells the agent which volumes of its engine the masters have adopted.
         return session(
                 () -> {
-                    var _ =
-                            catalog.find(PathId.ROOT, false, node.id()::equals).join();
+                    var _ = catalog.find(PathId.ROOT, false, node.id()::equals).join();
                     return agent(node).open("backup", order);
                 },
                 BackupCalls.Taken.class);

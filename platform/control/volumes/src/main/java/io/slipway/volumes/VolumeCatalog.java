@@ -297,7 +297,7 @@ record VolumeCatalog(
                 "",
                 Optional.empty(),
                 Optional.ofNullable(stored.usedBytes()),
-                Optional.ofNullable(stored.freeBytes()),
+                Optional.of(stored.freeBytes()),
                 stored.folder(),
                 stored.engine() == null ? "persistent" : "engine",
                 List.of(),

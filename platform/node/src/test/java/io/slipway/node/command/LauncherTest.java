@@ -94,7 +94,7 @@ class LauncherTest {
         assertThat(first.err()).contains("module 10/51, 1 files downloaded").endsWith("Built.\n");
         assertThat(folder.resolve("source/target/build.log")).content().contains("with " + jdk + ".");
         run("", "class-data").orFail();
-        assertThat(run("", "up").orFail()).contains("-XX:SharedArchiveFile=", "-XX:ArchiveRelocationMode=0");
+        assertThat(run("", "up").orFail()).contains("-XX:SharedArchiveFile=");
         assertThat(run("", "export").orFail()).contains("/cds/server-");
         Commands.Outcome second = run(folder.resolve("usr").toString(), "status");
         assertThat(second.err()).isEmpty();

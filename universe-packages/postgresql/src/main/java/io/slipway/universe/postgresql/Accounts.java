@@ -23,17 +23,6 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
     /** PostgreSQL fails one of two changes of a role that happen at the same time. */
     private static final String ALONE = "BEGIN;\nLOCK pg_authid IN SHARE ROW EXCLUSIVE MODE;\n";
 
-    private static final String PRIVILEGES = """
-            GRANT CONNECT ON DATABASE "%1$s" TO "%1$s_read";
-            REVOKE CONNECT ON DATABASE "%1$s" FROM PUBLIC;
-            GRANT "%1$s_read" TO "%1$s_write";
-            ALTER ROLE slipway_shell IN DATABASE "%1$s" SET role = "%1$s";
-            ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT USAGE ON SCHEMAS TO "%1$s_read";
-            ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT SELECT ON TABLES TO "%1$s_read";
-            ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT SELECT ON SEQUENCES TO "%1$s_read";
-            ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT INSERT, UPDATE, DELETE ON TABLES TO "%1$s_write";
-            ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT USAGE ON SEQUENCES TO "%1$s_write";
-            """;
     private static final String END_ORPHANS =
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usesysid IS NOT NULL AND usename IS NULL;";
     private static final String USERS = """
@@ -159,7 +148,17 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
                         "pg_database WHERE datname = " + Sql.text(database),
                         "CREATE DATABASE " + name + " OWNER " + name)
                 + Sql.connect(database)
-                + PRIVILEGES.formatted(database)
+                + """
+            GRANT CONNECT ON DATABASE "%1$s" TO "%1$s_read";
+            REVOKE CONNECT ON DATABASE "%1$s" FROM PUBLIC;
+            GRANT "%1$s_read" TO "%1$s_write";
+            ALTER ROLE slipway_shell IN DATABASE "%1$s" SET role = "%1$s";
+            ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT USAGE ON SCHEMAS TO "%1$s_read";
+            ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT SELECT ON TABLES TO "%1$s_read";
+            ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT SELECT ON SEQUENCES TO "%1$s_read";
+            ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT INSERT, UPDATE, DELETE ON TABLES TO "%1$s_write";
+            ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT USAGE ON SEQUENCES TO "%1$s_write";
+            """.formatted(database)
                 + publication;
     }
 

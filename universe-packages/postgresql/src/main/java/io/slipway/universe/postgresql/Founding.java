@@ -60,7 +60,7 @@ final class Founding {
             }
         }
         Report best = reports.stream()
-                .max(Comparator.comparing(Report::rank).thenComparing(one -> -one.index))
+                .max(Comparator.comparing(Report::rank).thenComparingInt(one -> -one.index))
                 .orElseThrow();
         long copies = reports.stream()
                 .filter(one -> !one.rank.isEmpty() && !one.rank.startsWith(COPY))

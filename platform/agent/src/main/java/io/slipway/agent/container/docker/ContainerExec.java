@@ -155,8 +155,7 @@ record ContainerExec(Engine engine, Started container, ExecStarts starts) {
     }
 
     private void resize(String path, Exec.Terminal size) throws EngineException {
-        JsonNode _ =
-                engine.send(Engine.Call.of("POST", path + "/resize?h=" + size.rows() + "&w=" + size.columns()));
+        JsonNode _ = engine.send(Engine.Call.of("POST", path + "/resize?h=" + size.rows() + "&w=" + size.columns()));
     }
 
     private static void copy(InputStream stream, Exec exec) throws IOException, InterruptedException {

@@ -129,11 +129,10 @@ public final class Json {
 
     /** The items of an array; empty for other values. */
     public List<Json> items() {
-        if (!(value instanceof List<?> list)) {
-            return List.of();
+        List<Json> items = new ArrayList<>();
+        if (value instanceof List<?> list) {
+            list.forEach(item -> items.add((Json) item));
         }
-        List<Json> items = new ArrayList<>(list.size());
-        list.forEach(item -> items.add((Json) item));
         return items;
     }
 

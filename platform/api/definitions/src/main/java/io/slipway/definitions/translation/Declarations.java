@@ -39,16 +39,18 @@ public record Declarations(Json json, List<Fault> faults) {
     }
 
     private static Yaml typed(Yaml value, Shape shape) {
-        if (shape instanceof Shape.Struct struct && (value.isMap() || value.isNull())) {
-            Map<String, Field> known = struct.fields();
-            return value.mapFields((name, inner) -> known.containsKey(name) && !inner.isNull()
-                    ? typed(inner, known.get(name).shape())
-                    : inner);
-        } else if (shape instanceof Shape.MapOf map && value.isMap()) {
-            return value.mapFields((name, inner) -> typed(inner, map.value()));
-        } else if (shape instanceof Shape.ListOf list && (value.isList() || value.isNull())) {
-            return value.mapItems(item -> typed(item, list.item()));
-        }
-        return shape == Shape.Plain.TEXT && value.isScalar() ? value.withText(value.text()) : value;
+        return switch (shape) {
+            case Shape.Struct struct
+            when value.isMap() || value.isNull() -> {
+                Map<String, Field> known = struct.fields();
+                yield value.mapFields((name, inner) -> known.containsKey(name) && !inner.isNull()
+                        ? typed(inner, known.get(name).shape())
+                        : inner);
+            }
+            case Shape.MapOf map when value.isMap() -> value.mapFields((_, inner) -> typed(inner, map.value()));
+            case Shape.ListOf list
+            when value.isList() || value.isNull() -> value.mapItems(item -> typed(item, list.item()));
+            default -> shape == Shape.Plain.TEXT && value.isScalar() ? value.withText(value.text()) : value;
+        };
     }
 }

@@ -58,10 +58,12 @@ class RatisMemberTest {
         @Override
         public ChannelHandler newHandler(GrpcHttp2ConnectionHandler handler) {
             accepted.countDown();
-            Await.until("the shutdown", () -> Thread.getAllStackTraces().values().stream()
-                    .flatMap(Stream::of)
-                    .anyMatch(frame -> frame.getClassName().endsWith("grpc.internal.ServerImpl")
-                            && frame.getMethodName().equals("awaitTermination")));
+            Await.until(
+                    "the shutdown",
+                    () -> Thread.getAllStackTraces().values().stream()
+                            .flatMap(Stream::of)
+                            .anyMatch(frame -> frame.getClassName().endsWith("grpc.internal.ServerImpl")
+                                    && frame.getMethodName().equals("awaitTermination")));
             return plain.newHandler(handler);
         }
 

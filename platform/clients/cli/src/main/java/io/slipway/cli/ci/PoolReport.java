@@ -81,7 +81,7 @@ final class PoolReport {
             table.row(
                     name,
                     String.join(" ", template.labels()),
-                    Format.decimal(template.cpus()) + " CPU, " + Format.mebibytes(template.mem()),
+                    Format.decimal(template.cpus()) + " CPU, " + Format.mebibytes((double) template.mem()),
                     String.valueOf(used.running()),
                     String.valueOf(template.minimum()),
                     String.valueOf(template.maximum()),

@@ -34,17 +34,6 @@ record JobServer(HttpTransport transport, String prefix, String token) {
     /** Identifies the jobs that the demo created. */
     private static final String DESCRIPTION = "Made by slipway demo ci";
 
-    private static final String JOB = """
-        <?xml version='1.0' encoding='UTF-8'?>
-        <project>
-          <description>%s</description>
-          <assignedNode>%s</assignedNode>
-          <canRoam>false</canRoam>
-          <builders><hudson.tasks.Shell><command>%s</command></hudson.tasks.Shell></builders>
-          <publishers/>
-        </project>
-        """;
-
     /**
      * The state of a build.
      *
@@ -94,9 +83,17 @@ record JobServer(HttpTransport transport, String prefix, String token) {
             throw new CommandException("the controller has a job " + job
                     + " that was not created by a demo. Rename it to run the demo here.");
         }
-        byte[] xml = JOB.formatted(
-                        DESCRIPTION, label, script.replace("&", "&amp;").replace("<", "&lt;"))
-                .getBytes(StandardCharsets.UTF_8);
+        byte[] xml = """
+        <?xml version='1.0' encoding='UTF-8'?>
+        <project>
+          <description>%s</description>
+          <assignedNode>%s</assignedNode>
+          <canRoam>false</canRoam>
+          <builders><hudson.tasks.Shell><command>%s</command></hudson.tasks.Shell></builders>
+          <publishers/>
+        </project>
+        """.formatted(
+                DESCRIPTION, label, script.replace("&", "&amp;").replace("<", "&lt;")).getBytes(StandardCharsets.UTF_8);
         boolean there = ask("GET", "/job/" + job + "/api/json", new byte[0]).status() == 200;
         String path = there ? "/job/" + job + "/config.xml" : "/createItem?name=" + job;
         HttpResponse.Full answer = ask("POST", path, xml);

@@ -65,7 +65,7 @@ record HistoryPage(History.Chart chart, boolean compares, ZoneId zone) {
         if (marks.size() > MARKS_MAX) {
             lines.add("--until or --json shows earlier marks.");
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private List<String> notes(List<Instant> times) {

@@ -16,7 +16,7 @@ record Dialog(Context context, boolean typed) {
     private static final int SHOWN_CHOICES = 30;
 
     static Dialog of(Context context) {
-        return new Dialog(context, context.in() == System.in && Terminal.inputIsTyped());
+        return new Dialog(context, System.in.equals(context.in()) && Terminal.inputIsTyped());
     }
 
     /**

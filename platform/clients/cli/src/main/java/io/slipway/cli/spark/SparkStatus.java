@@ -91,7 +91,7 @@ final class SparkStatus extends ServiceCommand {
                     Format.since(executor.since().toString(), now()),
                     executor.host(),
                     String.valueOf(executor.cores()),
-                    Format.mebibytes(executor.memoryMb()),
+                    Format.mebibytes((double) executor.memoryMb()),
                     executor.message());
         }
         table.print(terminal());

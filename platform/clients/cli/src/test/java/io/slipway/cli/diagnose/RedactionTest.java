@@ -78,7 +78,8 @@ class RedactionTest {
 
     @Test
     void replacesOnlyTheSecretsThatATextHas() {
-        List<String> secrets = IntStream.range(1000, 2000).mapToObj(i -> "sécret" + i).toList();
+        List<String> secrets =
+                IntStream.range(1000, 2000).mapToObj(i -> "sécret" + i).toList();
         String text = "sécret1999 begins it, sécret is none, and it ends with sécret1000";
         secrets.forEach(redaction::learn);
 

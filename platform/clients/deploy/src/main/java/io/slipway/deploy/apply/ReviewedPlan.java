@@ -80,6 +80,6 @@ record ReviewedPlan(Json json) {
                 found.add(key + " would change in another way");
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 }

@@ -41,7 +41,9 @@ record NameOwners(TeamsView teams, NameIndex index, Predicate<String> granted, M
             team.names().stream()
                     .map(reserved -> reserved.name().kind())
                     .distinct()
-                    .forEach(kind -> reservers.computeIfAbsent(kind, _ -> new ArrayList<>()).add(team));
+                    .forEach(kind -> reservers
+                            .computeIfAbsent(kind, _ -> new ArrayList<>())
+                            .add(team));
         }
     }
 

@@ -307,7 +307,8 @@ class NameGuardTest {
         assertThat(found).hasSize(1).isSameAs(guard.conflicts(root));
         reserve("lab", "vip:203.0.113.7");
         assertThat(guard.conflicts(root)).hasSize(2);
-        assertThat(guard.conflicts(with(app("/bank/api", "VHOST", "other.example")))).hasSize(1);
+        assertThat(guard.conflicts(with(app("/bank/api", "VHOST", "other.example"))))
+                .hasSize(1);
     }
 
     @Test

@@ -92,7 +92,8 @@ public final class JobPriorities implements PriorityReporter.Source {
     /** So a new master takes the victims of the one before. */
     @Override
     public Call.PreemptionTerms terms() {
-        Set<TaskId> stopping = state.get().runs()
+        Set<TaskId> stopping = state.get()
+                .runs()
                 .flatMap(run -> run.task().stream())
                 .filter(Attempt::preempted)
                 .map(Attempt::taskId)

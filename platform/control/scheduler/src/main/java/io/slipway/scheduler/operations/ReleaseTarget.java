@@ -225,8 +225,7 @@ final class ReleaseTarget {
         Set<String> fetched = fetched(after);
         boolean fetches = !fetched.isEmpty();
         boolean onlyCommit = isNew.test(ReleaseLabels.COMMIT) && !after.labels().containsKey(ReleaseLabels.ARTIFACT);
-        boolean mayRunIt =
-                members == 1 || (stopsFirst(after) ? fetches && !anyRestarts : fetches || !anyRestarts);
+        boolean mayRunIt = members == 1 || (stopsFirst(after) ? fetches && !anyRestarts : fetches || !anyRestarts);
         if (isNew.test(ReleaseLabels.ARTIFACT) && mayRunIt) {
             reasons(after.id()).add("the artifact has changed");
         } else if (ReleaseLabels.OF_BUILD.stream().anyMatch(isNew)

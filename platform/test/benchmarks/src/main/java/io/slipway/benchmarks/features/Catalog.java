@@ -59,9 +59,8 @@ record Catalog(List<String> timed, List<Omission> omitted) {
         return timed.stream().anyMatch(line -> line.matches(pattern))
                 || omitted.stream()
                         .flatMap(omission -> omission.names.stream())
-                        .anyMatch(start -> name.equals(start)
-                                || name.startsWith(start + " ")
-                                || name.startsWith(start + "/"));
+                        .anyMatch(start ->
+                                name.equals(start) || name.startsWith(start + " ") || name.startsWith(start + "/"));
     }
 
     static String resource(String name) {

@@ -38,11 +38,11 @@ final class Cluster implements AutoCloseable {
         up = UpProcess.start(
                 home, command("up", "--port=0", "--stop-tasks", "--home=" + home, "--resources=" + resources));
         try (Stream<Path> tokens = Files.list(folder.resolve("config/up"))) {
-            authorization =
-                    "token=" + Files.readString(tokens.findFirst().orElseThrow()).strip();
+            authorization = "token="
+                    + Files.readString(tokens.findFirst().orElseThrow()).strip();
         }
-        transport = new AuthorizedTransport(
-                new NetworkTransport(URI.create(up.url()), TIMEOUT, TIMEOUT), authorization);
+        transport =
+                new AuthorizedTransport(new NetworkTransport(URI.create(up.url()), TIMEOUT, TIMEOUT), authorization);
     }
 
     private ProcessBuilder command(String... arguments) {

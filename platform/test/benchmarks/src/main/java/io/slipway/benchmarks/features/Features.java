@@ -28,7 +28,8 @@ public final class Features implements Callable<Integer> {
     Pattern only = Pattern.compile("");
 
     @Option(names = "--keep", description = "a folder that keeps the filled home, and the output of the commands")
-    @Nullable Path keep;
+    @Nullable
+    Path keep;
 
     @Option(names = "--launcher", description = "the launcher of another distribution")
     Path launcher = Path.of(System.getenv("SLIPWAY_ROOT"), "distribution/target/builds/current/bin/slipway");
@@ -117,12 +118,17 @@ public final class Features implements Callable<Integer> {
 
     private void pages(Cluster cluster) throws Exception {
         Catalog catalog = Catalog.of("pages.txt");
-        Meter meter = meter("page", cluster, catalog, () -> ProcessHandle.current()
-                .children()
-                .filter(child -> child.pid() != cluster.up.pid())
-                .flatMap(ProcessHandle::descendants)
-                .mapToLong(browser -> Meter.cpuMillis(browser.pid(), false) + Meter.cpuMillis(browser.pid(), true))
-                .sum());
+        Meter meter = meter(
+                "page",
+                cluster,
+                catalog,
+                () -> ProcessHandle.current()
+                        .children()
+                        .filter(child -> child.pid() != cluster.up.pid())
+                        .flatMap(ProcessHandle::descendants)
+                        .mapToLong(
+                                browser -> Meter.cpuMillis(browser.pid(), false) + Meter.cpuMillis(browser.pid(), true))
+                        .sum());
         if (catalog.timed().stream().anyMatch(meter::selects)) {
             Pages.measure(cluster, meter, catalog.timed(), this::filled);
         }

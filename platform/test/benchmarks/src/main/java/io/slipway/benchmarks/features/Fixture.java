@@ -72,10 +72,12 @@ enum Fixture {
 
     void fill(Cluster cluster) throws IOException, InterruptedException, GeneralSecurityException {
         // The users have a key, because hashing their passwords would take most of the time.
-        byte[] key = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPublic().getEncoded();
+        byte[] key = KeyPairGenerator.getInstance("RSA")
+                .generateKeyPair()
+                .getPublic()
+                .getEncoded();
         String account = """
-                {"public_key": "-----BEGIN PUBLIC KEY-----\\n%s\\n-----END PUBLIC KEY-----"}"""
-                .formatted(Base64.getEncoder().encodeToString(key));
+                {"public_key": "-----BEGIN PUBLIC KEY-----\\n%s\\n-----END PUBLIC KEY-----"}""".formatted(Base64.getEncoder().encodeToString(key));
         for (int team = 0; team < teams; team++) {
             cluster.send("PUT", "/acs/api/v1/users/user" + team, account);
             cluster.send("PUT", "/slipway/v1/teams/team" + team, """
@@ -97,7 +99,8 @@ enum Fixture {
         }
         // The databases are stopped once they have written, so that a run starts few processes.
         for (int first = 0; first < teams; first += TEAMS_PER_REQUEST) {
-            List<Integer> owners = batch(first).filter(team -> team % 2 == 0).boxed().toList();
+            List<Integer> owners =
+                    batch(first).filter(team -> team % 2 == 0).boxed().toList();
             deploy(cluster, owners.stream().map(DATABASE::formatted).toList());
             for (int team : owners) {
                 if (team > 0) {
@@ -112,7 +115,9 @@ enum Fixture {
 
     /** Waits until the tasks run, and returns the values of the variables in the catalogs. */
     static Map<String, String> variables(Cluster cluster) throws IOException, InterruptedException {
-        cluster.await("the tasks run", () -> cluster.get("/v2/tasks?status=running").path("tasks").size() >= 3);
+        cluster.await(
+                "the tasks run",
+                () -> cluster.get("/v2/tasks?status=running").path("tasks").size() >= 3);
         JsonNode app = cluster.get("/v2/apps/team0/web").path("app");
         return Map.of(
                 "$NODE", app.at("/tasks/0/slaveId").asText(),
@@ -120,8 +125,10 @@ enum Fixture {
                 "$FRAMEWORK", cluster.get("/v2/info").path("frameworkId").asText(),
                 "$MASTER", cluster.get("/system/v1/masters").findPath("id").asText(),
                 "$APP_VERSION", app.path("version").asText(),
-                "$POD_VERSION", cluster.get("/v2/pods/team0/pod").path("version").asText(),
-                "$GROUP_VERSION", cluster.get("/v2/groups/team0").path("version").asText());
+                "$POD_VERSION",
+                        cluster.get("/v2/pods/team0/pod").path("version").asText(),
+                "$GROUP_VERSION",
+                        cluster.get("/v2/groups/team0").path("version").asText());
     }
 
     private IntStream batch(int first) {

@@ -54,7 +54,8 @@ final class Pages {
                             .setExtraHTTPHeaders(Map.of("Authorization", cluster.authorization)));
             page.addInitScript(WATCH);
             meter.reference("a page without data", () -> load(page, cluster.up.url() + "/ui/none"));
-            Deque<String> queue = new ArrayDeque<>(addresses.stream().map(filled).toList());
+            Deque<String> queue =
+                    new ArrayDeque<>(addresses.stream().map(filled).toList());
             Set<String> seen = new HashSet<>(queue);
             while (!queue.isEmpty()) {
                 String address = queue.removeFirst();

@@ -24,7 +24,7 @@ final class AccountKind extends ObjectKind {
     @Override
     Map<String, Json> read() {
         if (!cluster.hasLogins()) {
-            return Map.of();
+            return new TreeMap<>();
         }
         Map<String, Json> all = new TreeMap<>();
         for (Auth.User user : client.accounts().users()) {

@@ -29,7 +29,8 @@ public final class Defaults {
     }
 
     private static Json value(Field field) {
-        boolean isText = field.shape() == Shape.Plain.TEXT || !LITERAL.matcher(field.fallback()).matches();
+        boolean isText = field.shape() == Shape.Plain.TEXT
+                || !LITERAL.matcher(field.fallback()).matches();
         return isText ? Json.of(field.fallback()) : Json.parse(field.fallback());
     }
 
@@ -71,9 +72,7 @@ public final class Defaults {
 
     /** An empty list of ports differs from no such field, and so does an empty file. */
     private static boolean isUsual(Json value, Field field) {
-        if (field.isRequired()
-                || field.isChosen()
-                || KEPT_IF_EMPTY.contains(field.name())) {
+        if (field.isRequired() || field.isChosen() || KEPT_IF_EMPTY.contains(field.name())) {
             return false;
         }
         return !ObjectKind.isSet(value)
