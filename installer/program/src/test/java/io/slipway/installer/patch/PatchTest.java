@@ -3,6 +3,7 @@ package io.slipway.installer.patch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.client.SlipwayClient;
+import io.slipway.client.Volumes;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -140,6 +141,7 @@ class PatchTest {
             case "/v2/tasks" ->
                 Json.parse(
                         "{\"tasks\":[{\"id\":\"db.0\",\"appId\":\"/db\",\"host\":\"a1\",\"state\":\"TASK_RUNNING\"}]}");
+            case "/slipway/v1/volumes" -> new Volumes.Listing(List.of(), List.of(), List.of(), true).json();
             case "/slipway/v1/capacity/spread" -> spread(request);
             case "/v2/tasks/delete" -> logged("kill " + body.get("ids").texts());
             case "/services/db/v1/hosts/a1/may-stop" -> Json.object().with("reasons", Json.texts(needed));

@@ -7,6 +7,7 @@ import static io.slipway.admission.Census.Presence.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.client.ReusableToken;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.replication.memory.MemoryDisk;
@@ -87,8 +88,8 @@ class MachinesTest {
     }
 
     private String token(String json) {
-        ReusableTokenRequest request = JsonCodec.PLAIN.read(
-                Json.parse(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), ReusableTokenRequest.class);
+        ReusableTokenRequest request = new ReusableTokenRequest(JsonCodec.PLAIN.read(
+                Json.parse(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), ReusableToken.class));
         return done(admission.make(Optional.empty(), request.validity(), Optional.of(request.reuse(cluster))))
                 .text();
     }

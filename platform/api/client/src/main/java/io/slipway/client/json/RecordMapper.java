@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts between records and {@link Json}, with the same result as the servers' {@code JsonCodec}. Commands cannot use
- * that codec, because loading databind would slow down each start.
+ * Converts between records and {@link Json}, with the same result as the servers' {@code JsonCodec}. Commands cannot
+ * use that codec, because loading databind would slow down each start.
  *
  * <p>A missing field is an error, unless its component is an {@code Optional}, a list, a map, or {@link OmitEmpty}.
  * Unknown fields are ignored, because later versions add some.

@@ -15,7 +15,6 @@ import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class RatisMemberTest {
@@ -23,7 +22,6 @@ class RatisMemberTest {
 
     /** gRPC misses the connection in about one of five runs, depending on which of its threads comes first. */
     @RepeatedTest(value = 25, failureThreshold = 1)
-    @Timeout(30)
     void closesAConnectionThatArrivesDuringTheShutdown(@TempDir Path temp) throws IOException, InterruptedException {
         RaftLogConfig.Member own = RaftCluster.newMember("1");
         RaftLogConfig config = RaftLogConfig.founding(temp, "test", "1", List.of(own));

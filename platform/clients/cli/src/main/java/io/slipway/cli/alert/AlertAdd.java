@@ -41,18 +41,8 @@ final class AlertAdd extends ApiCommand {
 
     @Override
     protected void run() {
-        Alerts.Receiver added = client().alerts()
-                .add(
-                        name,
-                        options.fields(
-                                context(),
-                                Optional.ofNullable(type),
-                                () -> Optional.of(
-                                        context()
-                                                .typed("URL of " + name)
-                                                .orElseThrow(
-                                                        () -> CommandException.usage(
-                                                                "give the receiver's URL with --to or --to-file; --url names the cluster")))));
+        Alerts.Receiver added =
+                client().alerts().add(name, options.fields(context(), Optional.ofNullable(type), this::typedUrl));
         if (json()) {
             terminal().json(added.json());
         } else {
@@ -60,5 +50,10 @@ final class AlertAdd extends ApiCommand {
                     .line("Added the receiver " + name + ", which gets " + added.gets()
                             + ". Try it with 'slipway alert test " + name + "'.");
         }
+    }
+
+    private Optional<String> typedUrl() {
+        String missing = "give the receiver's URL with --to or --to-file; --url names the cluster";
+        return Optional.of(context().typed("URL of " + name).orElseThrow(() -> CommandException.usage(missing)));
     }
 }

@@ -76,8 +76,8 @@ enum Fixture {
                 .generateKeyPair()
                 .getPublic()
                 .getEncoded();
-        String account = """
-                {"public_key": "-----BEGIN PUBLIC KEY-----\\n%s\\n-----END PUBLIC KEY-----"}""".formatted(Base64.getEncoder().encodeToString(key));
+        String account = "{\"public_key\": \"-----BEGIN PUBLIC KEY-----\\n"
+                + Base64.getEncoder().encodeToString(key) + "\\n-----END PUBLIC KEY-----\"}";
         for (int team = 0; team < teams; team++) {
             cluster.send("PUT", "/acs/api/v1/users/user" + team, account);
             cluster.send("PUT", "/slipway/v1/teams/team" + team, """

@@ -2,7 +2,9 @@ package io.slipway.universe.controller;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.slipway.client.Master;
 import io.slipway.client.json.Json;
+import io.slipway.testing.Responses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,7 +29,7 @@ final class FakeFrontDoor implements AutoCloseable {
         server.createContext(STORE, this::answer);
         server.createContext("/system/v1/masters", exchange -> {
             try (exchange) {
-                send(exchange, masters);
+                send(exchange, Responses.complete(masters, Master.Listing.class));
             }
         });
         server.createContext("/plugins/", exchange -> {
