@@ -122,8 +122,11 @@ class ControllerPrepareTest {
         assertThat(file("launch/credentials")).contains("url=\n");
         assertThat(output.toString(StandardCharsets.UTF_8)).contains("set the option service.url");
 
-        frontDoor.masters = "{\"masters\":[{\"id\":\"m1\",\"role\":\"follower\",\"url\":\"https://10.0.0.1:7070\"},"
-                + "{\"id\":\"m2\",\"role\":\"leader\",\"url\":\"https://10.0.0.2:7070\"}]}";
+        frontDoor.masters = """
+            {"masters": [
+              {"id": "m1", "host": "m1", "port": 1, "role": "follower", "term": 1, "url": "https://10.0.0.1:7070"},
+              {"id": "m2", "host": "m2", "port": 1, "role": "leader", "term": 1, "url": "https://10.0.0.2:7070"}]}
+            """;
         assertThat(prepare()).isZero();
         assertThat(file("launch/credentials")).contains("url=https\\://10.0.0.2\\:7070/service/ci/jenkins/\n");
     }

@@ -2,9 +2,7 @@ package io.slipway.universe.controller;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.slipway.client.Master;
 import io.slipway.client.json.Json;
-import io.slipway.testing.Responses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,7 +27,7 @@ final class FakeFrontDoor implements AutoCloseable {
         server.createContext(STORE, this::answer);
         server.createContext("/system/v1/masters", exchange -> {
             try (exchange) {
-                send(exchange, Responses.complete(masters, Master.Listing.class));
+                send(exchange, masters);
             }
         });
         server.createContext("/plugins/", exchange -> {
