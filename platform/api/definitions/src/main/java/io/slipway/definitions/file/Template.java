@@ -43,6 +43,9 @@ public final class Template {
     /** Fills the names and values of a YAML document, so that no variable can change its structure. */
     public static Yaml fill(Yaml yaml, Map<String, String> values, Set<String> missing) {
         UnaryOperator<String> inText = text -> {
+            if (!text.contains("${")) {
+                return text;
+            }
             Filled filled = fill(Json.of(text).toString(), values);
             missing.addAll(filled.missing());
             return Json.parse(filled.text()).text("");

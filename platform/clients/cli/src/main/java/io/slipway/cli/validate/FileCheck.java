@@ -18,6 +18,7 @@ import io.slipway.deploy.compose.ComposeImport;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
 import io.slipway.validation.DefinitionCheck;
+import io.slipway.yaml.Yaml;
 import io.slipway.yaml.YamlReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,9 +116,9 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
     }
 
     private String check(SourceText text, boolean named, List<Finding> findings) {
-        boolean isObject = Definition.isYaml(text)
-                ? YamlReader.read(text).isMap()
-                : text.text().stripLeading().startsWith("{");
+        Optional<Yaml> yaml = Definition.isYaml(text) ? Optional.of(YamlReader.read(text)) : Optional.empty();
+        boolean isObject =
+                yaml.map(Yaml::isMap).orElseGet(() -> text.text().stripLeading().startsWith("{"));
         if (!named && !isObject) {
             return OTHER;
         }
@@ -126,7 +127,7 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
             return cluster(text, findings);
         }
         List<Finding> warnings = new ArrayList<>();
-        Definition definition = filled(text, warnings);
+        Definition definition = filled(text, yaml, warnings);
         Set<String> fields = definition.json().fields().keySet();
         if (!fields.contains("id") && (!Collections.disjoint(fields, OF_CLUSTERS) || isNamedCluster)) {
             return cluster(text, findings);
@@ -188,13 +189,13 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
     }
 
     /** A variable without a value stays as it is written. */
-    private Definition filled(SourceText text, List<Finding> warnings) {
+    private Definition filled(SourceText text, Optional<Yaml> yaml, List<Finding> warnings) {
         Set<String> missing =
                 new TreeSet<>(Template.fill(text.text(), variables).missing());
         Map<String, String> values = new HashMap<>(variables);
         missing.forEach(name -> values.put(name, OF_BUILDS.contains(name) ? "0".repeat(64) : "${" + name + "}"));
-        Definition definition = Definition.isYaml(text)
-                ? Definition.ofYaml(Template.fill(YamlReader.read(text), values, missing))
+        Definition definition = yaml.isPresent()
+                ? Definition.ofYaml(Template.fill(yaml.get(), values, missing))
                 : Definition.of(
                         new SourceText(
                                 text.name(), Template.fill(text.text(), values).text()),
