@@ -2,6 +2,8 @@ package io.slipway.installer.patch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.client.Capacity;
+import io.slipway.client.Master;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Volumes;
 import io.slipway.client.json.Json;
@@ -20,6 +22,7 @@ import io.slipway.installer.state.StateFolder;
 import io.slipway.installer.testing.FolderMachine;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Responses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -104,6 +107,17 @@ class PatchTest {
         state.close();
     }
 
+    private String completed(HttpRequest request) {
+        String json = answer(request).toString();
+        return switch (request.path()) {
+            case "/system/v1/masters" -> Responses.complete(json, Master.Listing.class);
+            case "/slipway/v1/volumes" -> Responses.complete(json, Volumes.Listing.class);
+            case "/slipway/v1/capacity" -> Responses.complete(json, Capacity.Report.class);
+            case "/slipway/v1/capacity/spread" -> Responses.complete(json, Capacity.Spread.class);
+            default -> json;
+        };
+    }
+
     private Json answer(HttpRequest request) {
         Json body = request.body().length == 0 ? Json.MISSING : Json.parse(request.body());
         if (request.path().contains("/silences/")) {
@@ -141,7 +155,6 @@ class PatchTest {
             case "/v2/tasks" ->
                 Json.parse(
                         "{\"tasks\":[{\"id\":\"db.0\",\"appId\":\"/db\",\"host\":\"a1\",\"state\":\"TASK_RUNNING\"}]}");
-            case "/slipway/v1/volumes" -> new Volumes.Listing(List.of(), List.of(), List.of(), true).json();
             case "/slipway/v1/capacity/spread" -> spread(request);
             case "/v2/tasks/delete" -> logged("kill " + body.get("ids").texts());
             case "/services/db/v1/hosts/a1/may-stop" -> Json.object().with("reasons", Json.texts(needed));
@@ -219,8 +232,8 @@ class PatchTest {
     }
 
     private Patch patch(String command, boolean reboot, Duration waitLimit, Duration runLimit) {
-        SlipwayClient client = new SlipwayClient(new LoopbackTransport(request -> CompletableFuture.completedFuture(
-                HttpResponse.json(200, answer(request).toString()))));
+        SlipwayClient client = new SlipwayClient(new LoopbackTransport(
+                request -> CompletableFuture.completedFuture(HttpResponse.json(200, completed(request)))));
         return new Patch(
                 new MasterReplacement.Setting(fleet, inventory, state, master -> client, Clock.system(), progress::add),
                 new PatchOrder(command, reboot, false, postflight, Optional.empty(), LONG, waitLimit, runLimit),
