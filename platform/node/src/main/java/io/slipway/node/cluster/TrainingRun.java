@@ -76,7 +76,7 @@ public final class TrainingRun {
         String folder = home.resolve("export").toString();
         for (List<String> words : List.of(
                 List.of("export", folder), List.of("validate", folder), List.of("apply", folder, "--dry-run"))) {
-            command.applyAsInt(Stream.concat(words.stream(), Stream.of("--url", cluster.url()))
+            var _ = command.applyAsInt(Stream.concat(words.stream(), Stream.of("--url", cluster.url()))
                     .toArray(String[]::new));
         }
         frontDoor.send(HttpRequest.json("DELETE", "/v2/apps/trial", "")).join();

@@ -104,7 +104,7 @@ public final class LaunchPolicy implements LaunchGuard {
 
     /** Requests assign the user before they store a workload, but a change of policies can overtake one. */
     private Unauthorized withoutUser(PathId path, String party) {
-        var unused = teams.assignUser(party);
+        var _ = teams.assignUser(party);
         return Unauthorized.forNow(path + " has no Unix user yet; launch the task again");
     }
 

@@ -58,7 +58,7 @@ public final class WebLists {
             members.addTo(fleet);
             fleet.start(given.number(1), "cpus:16;mem:65536");
             Waiting.until("all agents are in", () -> fleet.registered() == given.number(1));
-            var unused = leader.apps(given.number(0), 1).join();
+            var _ = leader.apps(given.number(0), 1).join();
             Waiting.untilSeen(
                     "all apps run",
                     () -> leader.running() >= given.number(0)
@@ -130,7 +130,7 @@ public final class WebLists {
         double slowest = 0;
         for (int i = 0; i < ROUNDS; i++) {
             long begin = System.nanoTime();
-            var unused = leader.write("new-" + i);
+            var _ = leader.write("new-" + i);
             String event = "";
             while (!event.contains("/new-" + i + "\"")) {
                 event = events.take();

@@ -28,25 +28,13 @@ enum Fixture {
     private static final int TEAMS_PER_REQUEST = 20;
     private static final int LOG_LINES_PER_TEAM = 1000;
 
-    private static final String APP = """
-            {"id": "/team%1$d/g%2$d/app%3$d", "cmd": "exec ./server --port $PORT0", "instances": 0, "cpus": 0.1,
-             "mem": 64, "labels": {"tier": "web"}, "env": {"VERSION": "%4$d", "KEY": {"secret": "key"}},
-             "secrets": {"key": {"source": "team%1$d/s%2$d"}}, "portDefinitions": [{"port": 0, "name": "http"}],
-             "healthChecks": [{"protocol": "MESOS_HTTP", "path": "/health", "portIndex": 0}]}""";
     private static final String DATABASE = """
             {"id": "/team%d/db", "cmd": "date > data/file; exec sleep 1000000", "cpus": 0.01, "mem": 16,
              "portDefinitions": [], "container": {"type": "MESOS",
              "volumes": [{"containerPath": "data", "mode": "RW", "persistent": {"size": 8}}]}}""";
-    private static final String WEB = """
-            {"id": "/team0/web", "cmd": "seq -f 'request %%g was served in 12 ms' %d; exec sleep 1000000",
-             "cpus": 0.1, "mem": 32, "instances": 2, "labels": {"version": "%d"},
-             "portDefinitions": [{"port": 0, "name": "http", "labels": {"VIP_0": "/team0/web:80"}}]}""";
     private static final String POD = """
             {"id": "/team0/pod", "containers": [{"name": "main", "resources": {"cpus": 0.01, "mem": 16},
              "exec": {"command": {"shell": "echo started; exec sleep 1000000"}}}]}""";
-    private static final String JOB = """
-            {"id": "team%d.job%d", "run": {"cmd": "echo done", "cpus": 0.01, "mem": 32, "disk": 0},
-             "schedules": [{"id": "yearly", "cron": "30 2 1 7 *"}]}""";
 
     /** The commands read these files. */
     private static final Map<String, String> FILES = Map.of(
@@ -85,7 +73,7 @@ enum Fixture {
             for (int i = 0; i < JOBS; i++) {
                 String secret = "{\"value\": \"" + UUID.randomUUID() + "\"}";
                 cluster.send("PUT", "/secrets/v1/secret/default/team" + team + "/s" + i, secret);
-                cluster.send("POST", "/v0/scheduled-jobs", JOB.formatted(team, i));
+                cluster.send("POST", "/v0/scheduled-jobs", job(team, i));
             }
             for (int i = 0; i < JOBS; i++) {
                 cluster.send("POST", "/v1/jobs/team" + team + ".job0/runs", "{}");
@@ -95,7 +83,7 @@ enum Fixture {
             for (int first = 0; first < teams; first += TEAMS_PER_REQUEST) {
                 deploy(cluster, apps(first, version));
             }
-            deploy(cluster, List.of(WEB.formatted(teams * LOG_LINES_PER_TEAM, version)));
+            deploy(cluster, List.of(web(teams * LOG_LINES_PER_TEAM, version)));
         }
         // The databases are stopped once they have written, so that a run starts few processes.
         for (int first = 0; first < teams; first += TEAMS_PER_REQUEST) {
@@ -135,10 +123,31 @@ enum Fixture {
         return IntStream.range(first, Math.min(teams, first + TEAMS_PER_REQUEST));
     }
 
+    private static String app(int team, int index, int version) {
+        return """
+            {"id": "/team%1$d/g%2$d/app%3$d", "cmd": "exec ./server --port $PORT0", "instances": 0, "cpus": 0.1,
+             "mem": 64, "labels": {"tier": "web"}, "env": {"VERSION": "%4$d", "KEY": {"secret": "key"}},
+             "secrets": {"key": {"source": "team%1$d/s%2$d"}}, "portDefinitions": [{"port": 0, "name": "http"}],
+             "healthChecks": [{"protocol": "MESOS_HTTP", "path": "/health", "portIndex": 0}]}""".formatted(team, index % JOBS, index, version);
+    }
+
+    private static String web(int logLines, int version) {
+        return """
+            {"id": "/team0/web", "cmd": "seq -f 'request %%g was served in 12 ms' %d; exec sleep 1000000",
+             "cpus": 0.1, "mem": 32, "instances": 2, "labels": {"version": "%d"},
+             "portDefinitions": [{"port": 0, "name": "http", "labels": {"VIP_0": "/team0/web:80"}}]}""".formatted(logLines, version);
+    }
+
+    private static String job(int team, int index) {
+        return """
+            {"id": "team%d.job%d", "run": {"cmd": "echo done", "cpus": 0.01, "mem": 32, "disk": 0},
+             "schedules": [{"id": "yearly", "cron": "30 2 1 7 *"}]}""".formatted(team, index);
+    }
+
     private List<String> apps(int first, int version) {
         return batch(first)
                 .boxed()
-                .flatMap(team -> IntStream.range(0, APPS).mapToObj(i -> APP.formatted(team, i % JOBS, i, version)))
+                .flatMap(team -> IntStream.range(0, APPS).mapToObj(i -> app(team, i, version)))
                 .toList();
     }
 
