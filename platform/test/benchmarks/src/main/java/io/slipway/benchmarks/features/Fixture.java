@@ -128,14 +128,16 @@ enum Fixture {
             {"id": "/team%1$d/g%2$d/app%3$d", "cmd": "exec ./server --port $PORT0", "instances": 0, "cpus": 0.1,
              "mem": 64, "labels": {"tier": "web"}, "env": {"VERSION": "%4$d", "KEY": {"secret": "key"}},
              "secrets": {"key": {"source": "team%1$d/s%2$d"}}, "portDefinitions": [{"port": 0, "name": "http"}],
-             "healthChecks": [{"protocol": "MESOS_HTTP", "path": "/health", "portIndex": 0}]}""".formatted(team, index % JOBS, index, version);
+             "healthChecks": [{"protocol": "MESOS_HTTP", "path": "/health", "portIndex": 0}]}
+            """.formatted(team, index % JOBS, index, version);
     }
 
     private static String web(int logLines, int version) {
         return """
             {"id": "/team0/web", "cmd": "seq -f 'request %%g was served in 12 ms' %d; exec sleep 1000000",
              "cpus": 0.1, "mem": 32, "instances": 2, "labels": {"version": "%d"},
-             "portDefinitions": [{"port": 0, "name": "http", "labels": {"VIP_0": "/team0/web:80"}}]}""".formatted(logLines, version);
+             "portDefinitions": [{"port": 0, "name": "http", "labels": {"VIP_0": "/team0/web:80"}}]}
+            """.formatted(logLines, version);
     }
 
     private static String job(int team, int index) {
