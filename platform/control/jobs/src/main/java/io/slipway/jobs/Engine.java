@@ -353,14 +353,11 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     }
 
     private boolean borrows(Run run) {
-        return Optional.ofNullable(core.state().jobs().get(run.job()))
-                .filter(entry -> entry.job().run().scheduling().revocable())
-                .isPresent();
+        return core.state().borrowing().containsKey(run.job());
     }
 
     private boolean borrows() {
-        return core.state().jobs().values().stream()
-                .anyMatch(entry -> entry.job().run().scheduling().revocable());
+        return !core.state().borrowing().isEmpty();
     }
 
     private Set<String> idleRoles(Map<String, String> runs) {

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Accounts {
     private final Map<String, User> users = new ConcurrentHashMap<>();
+    /** An index, because each request with the owner's token needs one of them. */
+    private final Map<String, User> localAdmins = new ConcurrentHashMap<>();
+
     private final Map<String, ApiToken> tokens = new ConcurrentHashMap<>();
     private final Map<String, Instant> revoked = new ConcurrentHashMap<>();
     private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
@@ -77,8 +80,7 @@ public final class Accounts {
 
     /** The admins who do not depend on single sign-on. */
     public Stream<User> localAdmins() {
-        return users.values().stream()
-                .filter(user -> user.remote().isEmpty() && user.grants().contains(Grant.of(Role.ADMIN)));
+        return localAdmins.values().stream();
     }
 
     public Optional<ApiToken> token(String id) {
@@ -122,9 +124,10 @@ public final class Accounts {
     void apply(AuthRecord record) {
         switch (record) {
             case AuthRecord.ClusterNamed named -> cluster = named.id();
-            case AuthRecord.UserSet set -> users.put(set.user().uid(), set.user());
+            case AuthRecord.UserSet set -> put(set.user());
             case AuthRecord.UserRemoved removed -> {
                 users.remove(removed.uid());
+                localAdmins.remove(removed.uid());
                 removeTokens(removed.uid());
                 trusts.values().removeIf(trust -> trust.account().equals(removed.uid()));
             }
@@ -147,6 +150,12 @@ public final class Accounts {
                 signing = added.key();
             }
         }
+    }
+
+    private void put(User user) {
+        users.put(user.uid(), user);
+        boolean admin = user.remote().isEmpty() && user.grants().contains(Grant.of(Role.ADMIN));
+        localAdmins.compute(user.uid(), (_, _) -> admin ? user : null);
     }
 
     private void removeTokens(String uid) {

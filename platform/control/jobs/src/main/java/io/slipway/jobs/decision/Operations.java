@@ -76,7 +76,8 @@ public final class Operations {
     }
 
     private JobEntry put(Job job, List<Schedule> schedules, boolean mayDepend) {
-        Map<String, List<String>> known = new HashMap<>(changes.state().dependencies());
+        Map<String, List<String>> known = new HashMap<>(
+                job.dependencies().isEmpty() ? Map.of() : changes.state().dependencies());
         // It may keep a dependency that another team has removed.
         known.getOrDefault(job.id(), List.of()).forEach(parent -> known.putIfAbsent(parent, List.of()));
         Dependencies.problem(job.id(), job.dependencies(), known).ifPresent(problem -> {

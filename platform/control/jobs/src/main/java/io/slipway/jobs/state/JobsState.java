@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,35 +18,69 @@ import org.jspecify.annotations.Nullable;
  * @param frameworkId the id at the master; null before the first subscription
  * @param jobs the jobs by id
  * @param active those of them that have a run, so that a search for runs does not visit all jobs
+ * @param dependent those that depend on others
+ * @param borrowing those that run on idle resources
  */
 public record JobsState(
         @Nullable FrameworkId frameworkId,
         PersistentMap<String, JobEntry> jobs,
-        PersistentMap<String, JobEntry> active) {
+        PersistentMap<String, JobEntry> active,
+        PersistentMap<String, JobEntry> dependent,
+        PersistentMap<String, JobEntry> borrowing) {
     /** No jobs. */
     public static final JobsState EMPTY = new JobsState(null, PersistentMap.of());
 
-    /** Creates the state of these jobs, and finds the active ones. */
+    /** Creates the state of these jobs, with its indexes. */
     public JobsState(@Nullable FrameworkId frameworkId, PersistentMap<String, JobEntry> jobs) {
-        this(frameworkId, jobs, withRuns(jobs));
+        this(
+                frameworkId,
+                jobs,
+                index(jobs, JobsState::isActive),
+                index(jobs, JobsState::isDependent),
+                index(jobs, JobsState::isBorrowing));
     }
 
-    private static PersistentMap<String, JobEntry> withRuns(Map<String, JobEntry> jobs) {
-        Map<String, JobEntry> active = new HashMap<>(jobs);
-        active.values().removeIf(entry -> entry.runs().isEmpty());
-        return PersistentMap.copyOf(active);
+    private static PersistentMap<String, JobEntry> index(Map<String, JobEntry> jobs, Predicate<JobEntry> belongs) {
+        Map<String, JobEntry> found = new HashMap<>(jobs);
+        found.values().removeIf(belongs.negate());
+        return PersistentMap.copyOf(found);
+    }
+
+    private static PersistentMap<String, JobEntry> updated(
+            PersistentMap<String, JobEntry> index, JobEntry entry, boolean belongs) {
+        return belongs
+                ? index.with(entry.job().id(), entry)
+                : index.without(entry.job().id());
+    }
+
+    private static boolean isActive(JobEntry entry) {
+        return !entry.runs().isEmpty();
+    }
+
+    private static boolean isDependent(JobEntry entry) {
+        return !entry.job().dependencies().isEmpty();
+    }
+
+    private static boolean isBorrowing(JobEntry entry) {
+        return entry.job().run().scheduling().revocable();
     }
 
     /** The state after a record. Records about jobs that were removed have no effect. */
     public JobsState apply(JobsRecord record) {
         return switch (record) {
-            case JobsRecord.FrameworkIdChanged changed -> new JobsState(changed.id(), jobs, active);
+            case JobsRecord.FrameworkIdChanged changed ->
+                new JobsState(changed.id(), jobs, active, dependent, borrowing);
             case JobsRecord.JobPut put -> {
                 JobEntry before = jobs.get(put.job().id());
                 yield with(before == null ? JobEntry.of(put.job()) : before.with(put.job()));
             }
             case JobsRecord.JobRemoved removed ->
-                new JobsState(frameworkId, jobs.without(removed.job()), active.without(removed.job()));
+                new JobsState(
+                        frameworkId,
+                        jobs.without(removed.job()),
+                        active.without(removed.job()),
+                        dependent.without(removed.job()),
+                        borrowing.without(removed.job()));
             case JobsRecord.SchedulePut put -> {
                 JobEntry entry = jobs.get(put.job());
                 yield entry == null ? this : with(entry.with(put.schedule(), put.lastNominal()));
@@ -68,9 +103,12 @@ public record JobsState(
     }
 
     private JobsState with(JobEntry entry) {
-        String id = entry.job().id();
-        PersistentMap<String, JobEntry> withRuns = entry.runs().isEmpty() ? active.without(id) : active.with(id, entry);
-        return new JobsState(frameworkId, jobs.with(id, entry), withRuns);
+        return new JobsState(
+                frameworkId,
+                jobs.with(entry.job().id(), entry),
+                updated(active, entry, isActive(entry)),
+                updated(dependent, entry, isDependent(entry)),
+                updated(borrowing, entry, isBorrowing(entry)));
     }
 
     private JobsState withRun(Run run) {
@@ -101,7 +139,7 @@ public record JobsState(
 
     /** The jobs that depend on this one. */
     public List<JobEntry> dependents(String parent) {
-        return jobs.values().stream()
+        return dependent.values().stream()
                 .filter(entry -> entry.job().dependencies().contains(parent))
                 .toList();
     }
