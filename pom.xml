@@ -765,6 +765,18 @@
                 <artifactId>testcontainers</artifactId>
                 <version>2.0.5</version>
             </dependency>
+            <!-- Later versions need protobuf 4. -->
+            <dependency>
+                <groupId>io.opentelemetry.proto</groupId>
+                <artifactId>opentelemetry-proto</artifactId>
+                <version>1.3.2-alpha</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>com.google.protobuf</groupId>
+                        <artifactId>protobuf-java</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
         </dependencies>
     </dependencyManagement>
 

@@ -1,75 +1,57 @@
 package io.slipway.agent.logs.forward;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnknownFieldSet;
-import com.google.protobuf.UnknownFieldSet.Field;
+import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
+import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceResponse;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.KeyValue;
 import io.slipway.agent.logs.forward.OtlpReceiver.Attribute;
 import io.slipway.agent.logs.forward.OtlpReceiver.Export;
-import io.slipway.agent.logs.forward.OtlpReceiver.LogRecord;
-import io.slipway.agent.logs.forward.OtlpReceiver.ResourceLogs;
 import io.slipway.agent.logs.forward.Receiver.Rejection;
 import java.util.List;
-import java.util.function.Function;
 
-/** OTLP's binary encoding. The numbers are those of the fields in its {@code logs_service.proto} and its imports. */
+/** OTLP's binary encoding. */
 final class OtlpProtobuf {
     private OtlpProtobuf() {}
 
     static byte[] request(Export export) {
-        return each(1, export.resourceLogs(), OtlpProtobuf::ofTask).toByteArray();
+        var request = ExportLogsServiceRequest.newBuilder();
+        for (var task : export.resourceLogs()) {
+            var logs = request.addResourceLogsBuilder();
+            logs.getResourceBuilder()
+                    .addAllAttributes(attributes(task.resource().attributes()));
+            for (var scope : task.scopeLogs()) {
+                var lines = logs.addScopeLogsBuilder();
+                scope.logRecords()
+                        .forEach(line -> lines.addLogRecordsBuilder()
+                                .setTimeUnixNano(Long.parseLong(line.timeUnixNano()))
+                                .setBody(text(line.body().stringValue()))
+                                .addAllAttributes(attributes(line.attributes())));
+            }
+        }
+        return request.build().toByteArray();
     }
 
-    /** The field {@code partial_success} of a response; no lines if there is none. */
+    /** Returns the field {@code partial_success} of a response; no lines if there is none. */
     static Rejection rejection(byte[] response) {
         try {
-            UnknownFieldSet partial = UnknownFieldSet.parseFrom(content(UnknownFieldSet.parseFrom(response), 1));
-            return new Rejection(
-                    partial.getField(1).getVarintList().stream().findFirst().orElse(0L),
-                    content(partial, 2).toStringUtf8());
+            var partial = ExportLogsServiceResponse.parseFrom(response).getPartialSuccess();
+            return new Rejection(partial.getRejectedLogRecords(), partial.getErrorMessage());
         } catch (InvalidProtocolBufferException e) {
-            return new Rejection(0, ""); // some servers answer with a text
+            return new Rejection(0, ""); // some servers respond with a text
         }
     }
 
-    private static ByteString content(UnknownFieldSet message, int number) {
-        return ByteString.copyFrom(message.getField(number).getLengthDelimitedList());
+    private static List<KeyValue> attributes(List<Attribute> attributes) {
+        return attributes.stream()
+                .map(one -> KeyValue.newBuilder()
+                        .setKey(one.key())
+                        .setValue(text(one.value().stringValue()))
+                        .build())
+                .toList();
     }
 
-    private static ByteString ofTask(ResourceLogs task) {
-        return field(1, each(1, task.resource().attributes(), OtlpProtobuf::attribute))
-                .concat(each(2, task.scopeLogs(), scope -> each(2, scope.logRecords(), OtlpProtobuf::line)));
-    }
-
-    private static ByteString line(LogRecord line) {
-        return field(1, Field.newBuilder().addFixed64(Long.parseLong(line.timeUnixNano())))
-                .concat(field(5, text(1, line.body().stringValue())))
-                .concat(each(6, line.attributes(), OtlpProtobuf::attribute));
-    }
-
-    private static ByteString attribute(Attribute attribute) {
-        return text(1, attribute.key())
-                .concat(field(2, text(1, attribute.value().stringValue())));
-    }
-
-    private static <T> ByteString each(int number, List<T> values, Function<T, ByteString> encoding) {
-        Field.Builder field = Field.newBuilder();
-        values.stream().map(encoding).forEach(field::addLengthDelimited);
-        return field(number, field);
-    }
-
-    private static ByteString text(int number, String value) {
-        return field(number, ByteString.copyFromUtf8(value));
-    }
-
-    private static ByteString field(int number, ByteString content) {
-        return field(number, Field.newBuilder().addLengthDelimited(content));
-    }
-
-    private static ByteString field(int number, Field.Builder field) {
-        return UnknownFieldSet.newBuilder()
-                .addField(number, field.build())
-                .build()
-                .toByteString();
+    private static AnyValue text(String value) {
+        return AnyValue.newBuilder().setStringValue(value).build();
     }
 }
