@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.client.Capacity;
 import io.slipway.client.Master;
+import io.slipway.client.ServiceReports;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Volumes;
 import io.slipway.client.json.Json;
@@ -43,7 +44,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real steps in a real shell, on machines that are folders with a fake systemctl, and with scripted masters. */
+/**
+ * Real steps in a real shell, on machines that are folders with a fake systemctl, and with scripted masters.
+ */
 class PatchTest {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final Inventory INVENTORY = InventoryReader.read("masters: [m1, m2, m3]\nagents: [a1, a2]")
@@ -157,8 +160,8 @@ class PatchTest {
                         "{\"tasks\":[{\"id\":\"db.0\",\"appId\":\"/db\",\"host\":\"a1\",\"state\":\"TASK_RUNNING\"}]}");
             case "/slipway/v1/capacity/spread" -> spread(request);
             case "/v2/tasks/delete" -> logged("kill " + body.get("ids").texts());
-            case "/services/db/v1/hosts/a1/may-stop" -> Json.object().with("reasons", Json.texts(needed));
-            case "/services/db/v1/hosts/a1/in-sync" -> Json.object().with("reasons", Json.texts(behind));
+            case "/services/db/v1/hosts/a1/may-stop" -> new ServiceReports.Verdict(needed.isEmpty(), needed).json();
+            case "/services/db/v1/hosts/a1/in-sync" -> new ServiceReports.Verdict(behind.isEmpty(), behind).json();
             case "/mesos/api/v1" -> {
                 String call = body.get("type").text("").toLowerCase(Locale.ROOT);
                 String id = body.at(call, "agent_id", "value").text("");

@@ -1,6 +1,9 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
+import io.slipway.client.json.OmitEmpty;
+import io.slipway.client.json.WriteNulls;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,80 +20,104 @@ public final class Overview {
         this.api = api;
     }
 
-    /** An app or a pod. */
-    public record Service(Json json) {
-        public String id() {
-            return json.get("id").text("");
-        }
+    /**
+     * An app or a pod.
+     *
+     * @param status one word, such as {@code running}, {@code waiting} or {@code failing}
+     * @param reason the cause of a bad status; may be empty
+     * @param progress during a blue-green or canary release, such as {@code 3 old, 1 new, waits for approval}
+     * @param held whether that release waits for the user
+     */
+    public record Service(
+            String id,
+            String status,
+            String reason,
+            @OmitEmpty String progress,
+            Optional<Boolean> held) implements JsonRecord {}
 
-        /** One word, such as {@code running}, {@code waiting} or {@code failing}. */
-        public String status() {
-            return json.get("status").text("");
-        }
+    /**
+     * A node.
+     *
+     * @param state such as {@code active} or {@code disconnected}
+     */
+    public record NodeState(String id, String state) implements JsonRecord {}
 
-        /** The cause of a bad status; may be empty. */
-        public String reason() {
-            return json.get("reason").text("");
-        }
+    /**
+     * A task of any framework.
+     *
+     * @param borrows whether it runs on resources that are only lent
+     * @param service the app or pod that it belongs to; may be empty
+     */
+    public record NodeTask(
+            String id,
+            String status,
+            double cpus,
+            String framework,
+            double mem,
+            String name,
+            String role,
+            String frameworkId,
+            boolean borrows,
+            @OmitEmpty String service)
+            implements JsonRecord {}
 
-        /** During a blue-green or canary release, such as {@code 3 old, 1 new, waits for approval}; else empty. */
-        public String progress() {
-            return json.get("progress").text("");
-        }
-    }
+    /**
+     * A part of a list.
+     *
+     * @param statuses how many rows with each status match the search
+     * @param next the cursor of the next page
+     * @param previous the cursor of the page before; that of the first page is an empty text
+     */
+    @WriteNulls
+    public record Page(
+            int total,
+            int offset,
+            Map<String, Integer> statuses,
+            Optional<String> next,
+            Optional<String> previous,
+            List<Json> items)
+            implements JsonRecord {}
 
     /** The number of all apps, and of their running tasks. */
-    public record Counts(long apps, long tasksRunning) {}
+    public record Counts(long apps, long tasksRunning) implements JsonRecord {}
 
     /** Much cheaper than the list of apps; never empty. */
     public Optional<Counts> counts() {
-        Json json = api.get(PATH + "/counts");
-        return Optional.of(
-                new Counts(json.get("apps").number(0), json.get("tasksRunning").number(0)));
+        return Optional.of(api.get(PATH + "/counts", Counts.class));
     }
 
     /** All apps and pods that the user may see, by id. */
     public Map<String, Service> services() {
         Map<String, Service> all = new LinkedHashMap<>();
-        rows("services?flat=true").stream().map(Service::new).forEach(one -> all.put(one.id(), one));
+        rows("services?flat=true", Service.class).forEach(one -> all.put(one.id(), one));
         return all;
     }
 
     /** Empty if the user sees none with this id. */
     public Optional<Service> service(String id) {
-        try {
-            return Optional.of(new Service(api.get(Paths.below(PATH + "/services", id))));
-        } catch (ClientException e) {
-            if (e.status() == 404) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ApiClient.unlessMissing(() -> api.get(Paths.below(PATH + "/services", id), Service.class));
     }
 
     /** The state of each node by its id, such as {@code active} or {@code disconnected}. */
     public Map<String, String> nodeStates() {
         Map<String, String> states = new LinkedHashMap<>();
-        rows("nodes?sort=host")
-                .forEach(row -> row.get("state")
-                        .text()
-                        .ifPresent(state -> states.put(row.get("id").text(""), state)));
+        rows("nodes?sort=host", NodeState.class).forEach(node -> states.put(node.id(), node.state()));
         return states;
     }
 
-    /** The tasks of all frameworks on a node, each with {@code id}, {@code status}, {@code cpus} and {@code mem}. */
-    public List<Json> tasks(String agentId) {
-        return rows("tasks?node=" + Paths.value(agentId));
+    /** The tasks of all frameworks on a node. */
+    public List<NodeTask> tasks(String agentId) {
+        return rows("tasks?node=" + Paths.value(agentId), NodeTask.class);
     }
 
-    private List<Json> rows(String list) {
-        List<Json> rows = new ArrayList<>();
+    private <T extends Record> List<T> rows(String list, Class<T> type) {
+        List<T> rows = new ArrayList<>();
         String after = "";
         do {
             // The master builds all rows for each page. One of the previous release ignores "unpaged".
-            Json page = api.get(PATH + "/" + list + "&unpaged=true&limit=200&after=" + Paths.value(after));
-            rows.addAll(page.get("items").items());
-            after = page.get("next").text("");
+            Page page = api.get(PATH + "/" + list + "&unpaged=true&limit=200&after=" + Paths.value(after), Page.class);
+            page.items().forEach(row -> rows.add(ApiClient.decode(row, type, PATH + "/" + list)));
+            after = page.next().orElse("");
         } while (!after.isEmpty());
         return rows;
     }

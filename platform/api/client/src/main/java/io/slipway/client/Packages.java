@@ -1,6 +1,7 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
 import io.slipway.cosmosapi.MediaTypes;
 import java.util.List;
 
@@ -37,7 +38,9 @@ public final class Packages {
         return call("render", 1, installation.toJson()).get("marathonJson");
     }
 
-    /** As {@link #render}, and creates the secrets that {@link #install} would, for a caller that deploys it itself. */
+    /**
+     * As {@link #render}, and creates the secrets that {@link #install} would, for a caller that deploys it itself.
+     */
     public Json prepare(Installation installation) {
         return call("render?provide=true", "render", 1, installation.toJson()).get("marathonJson");
     }
@@ -107,11 +110,22 @@ public final class Packages {
     }
 
     /**
-     * What removing the app, group or package at a path would do, as lists of texts: {@code usedBy}, the packages whose
-     * data is {@code elsewhere}, and with {@code wipe} what that {@code deletes} and {@code keeps} in other services.
+     * What the removal of an app, group or package would do.
+     *
+     * @param usedBy the apps, pods and packages that use it
+     * @param elsewhere the packages there that have data in other services
+     * @param deletes what a wipe deletes in other services
+     * @param keeps what it leaves there
      */
-    public Json planRemoval(String path, boolean wipe) {
-        return service("removal", flagged(Json.object().with("appId", path), "wipe", wipe));
+    public record RemovalPlan(List<String> usedBy, List<String> elsewhere, List<String> deletes, List<String> keeps)
+            implements JsonRecord {}
+
+    /** Returns what removing the app, group or package at a path would do. */
+    public RemovalPlan planRemoval(String path, boolean wipe) {
+        return ApiClient.decode(
+                service("removal", flagged(Json.object().with("appId", path), "wipe", wipe)),
+                RemovalPlan.class,
+                "/cosmos/service/removal");
     }
 
     /** Runs the checks of {@link #update} without a change, and returns its lines and {@code marathonJson}. */

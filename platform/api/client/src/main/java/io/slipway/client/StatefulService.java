@@ -31,17 +31,17 @@ public final class StatefulService {
     }
 
     /** A plan with its phases and steps, whatever its status. */
-    public Json plan(String name) {
-        return whole("/plans/" + Paths.segment(name), 417);
+    public ServicePlan plan(String name) {
+        return whole("/plans/" + Paths.segment(name), 417, ServicePlan.class);
     }
 
     /** @param failed the status that says that the service has a problem, not the request */
-    private Json whole(String path, int failed) {
+    private <T extends Record> T whole(String path, int failed, Class<T> type) {
         try {
-            return api.get(base + path);
+            return api.get(base + path, type);
         } catch (ClientException e) {
             if (e.status() == failed && e.body().isObject()) {
-                return e.body();
+                return ApiClient.decode(e.body(), type, base + path);
             }
             throw e;
         }
@@ -77,8 +77,8 @@ public final class StatefulService {
     }
 
     /** Its nodes, with the status of their tasks. */
-    public Json pods() {
-        return api.get(base + "/pod/status");
+    public ServiceReports.Nodes pods() {
+        return api.get(base + "/pod/status", ServiceReports.Nodes.class);
     }
 
     /**
@@ -102,33 +102,32 @@ public final class StatefulService {
      * @param allowUnavailable whether data may be unavailable that has no replica on another host
      */
     public List<String> whyNeeded(String host, boolean allowUnavailable) {
-        return api.get(own + "/hosts/" + Paths.segment(host) + "/may-stop?allow_unavailable=" + allowUnavailable)
-                .get("reasons")
-                .texts();
+        return api.get(
+                        own + "/hosts/" + Paths.segment(host) + "/may-stop?allow_unavailable=" + allowUnavailable,
+                        ServiceReports.Verdict.class)
+                .reasons();
     }
 
     /** Why its nodes on a host have not caught up with the others; empty if they have. */
     public List<String> whyBehind(String host) {
-        return api.get(own + "/hosts/" + Paths.segment(host) + "/in-sync")
-                .get("reasons")
-                .texts();
+        return api.get(own + "/hosts/" + Paths.segment(host) + "/in-sync", ServiceReports.Verdict.class)
+                .reasons();
     }
 
     /** Why a node may have the only copy of some data; empty if other nodes have all of it. */
     public List<String> whyOnlyCopy(long instance) {
-        return api.get(own + "/instances/" + instance + "/copies")
-                .get("reasons")
-                .texts();
+        return api.get(own + "/instances/" + instance + "/copies", ServiceReports.Verdict.class)
+                .reasons();
     }
 
     /** Whether it is healthy, and the reasons if not. */
-    public Json health() {
-        return whole("/health", 500);
+    public ServiceReports.Health health() {
+        return whole("/health", 500, ServiceReports.Health.class);
     }
 
     /** Why agents cannot run its missing nodes. */
-    public Json offers() {
-        return api.get(base + "/debug/offers");
+    public ServiceReports.Offers offers() {
+        return api.get(base + "/debug/offers", ServiceReports.Offers.class);
     }
 
     /** The names of its endpoints. */
@@ -137,8 +136,8 @@ public final class StatefulService {
     }
 
     /** The addresses of an endpoint. */
-    public Json endpoint(String name) {
-        return api.get(base + "/endpoints/" + Paths.segment(name));
+    public ServiceReports.Endpoint endpoint(String name) {
+        return api.get(base + "/endpoints/" + Paths.segment(name), ServiceReports.Endpoint.class);
     }
 
     /**
@@ -168,9 +167,9 @@ public final class StatefulService {
         byte[] bytes = json(parameters).toString().getBytes(StandardCharsets.UTF_8);
         return report(
                         "deletions",
-                        Map.of("values", Base64.getUrlEncoder().withoutPadding().encodeToString(bytes)))
-                .get("deletes")
-                .texts();
+                        Map.of("values", Base64.getUrlEncoder().withoutPadding().encodeToString(bytes)),
+                        ServiceReports.Deletions.class)
+                .losses();
     }
 
     /** The present configuration. */

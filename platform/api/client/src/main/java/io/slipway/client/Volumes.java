@@ -8,6 +8,7 @@ import io.slipway.runtime.id.Ids;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The persistent volumes of apps and pods: {@code /slipway/v1/volumes}. Thread-safe. */
 public final class Volumes {
@@ -99,6 +100,33 @@ public final class Volumes {
     public record EngineVolumes(List<EngineVolume> volumes, List<String> warnings) implements JsonRecord {}
 
     /**
+     * The request for a transfer.
+     *
+     * @param kind {@code backup}, {@code restore}, {@code move}, {@code create} or {@code accept}
+     * @param volume its id; to create one, its full name
+     * @param engine to create one: the volume of an engine whose data it gets
+     * @param archive to create one: whether the client sends its content
+     * @param agentId of the volume, if several have its id
+     * @param live for a backup: the instance keeps running
+     * @param from for a restore: another volume of the app, in place of an upload
+     * @param to for a move, a new volume or a lost one: the id or host of a node; null for any
+     */
+    public record Order(
+            String kind,
+            String volume,
+            @Nullable String agentId,
+            @Nullable Boolean live,
+            @Nullable String from,
+            @Nullable String to,
+            @Nullable String engine,
+            @Nullable Boolean archive,
+            @Nullable FromBackup backup)
+            implements JsonRecord {}
+
+    /** A scheduled backup as the source of a restore, with the app and the origin of its volume. */
+    public record FromBackup(String app, String origin, long number) {}
+
+    /**
      * How far a transfer is.
      *
      * @param state {@code running}, {@code open} while it waits for the client, {@code done} or {@code failed}
@@ -142,15 +170,12 @@ public final class Volumes {
 
     /** @param live whether its instance keeps running, so that the archive may be inconsistent */
     public Transfer backup(Volume volume, boolean live) {
-        return start("backup", volume, Json.object().with("live", live));
+        return start("backup", volume, live, Optional.empty(), Optional.empty());
     }
 
     /** @param from another volume of the same app; empty to send an archive */
     public Transfer restore(Volume volume, Optional<Volume> from) {
-        return start(
-                "restore",
-                volume,
-                from.map(other -> Json.object().with("from", other.id())).orElse(Json.object()));
+        return start("restore", volume, null, from.map(Volume::id), Optional.empty());
     }
 
     /**
@@ -159,8 +184,7 @@ public final class Volumes {
      * @param node its id or host; empty for any other that fits
      */
     public Transfer move(Volume volume, Optional<String> node) {
-        return start(
-                "move", volume, node.map(name -> Json.object().with("to", name)).orElse(Json.object()));
+        return start("move", volume, null, Optional.empty(), node);
     }
 
     /**
@@ -175,23 +199,23 @@ public final class Volumes {
         api.send(
                 "PUT",
                 transfer.path + transfer.query + "&backupOf=" + Paths.value(source.app()),
-                Json.object()
-                        .with("kind", "restore")
-                        .with("volume", volume.id())
-                        .with("agentId", volume.agentId())
-                        .with("to", node.map(Json::of).orElse(Json.MISSING))
-                        .with(
-                                "backup",
-                                Json.object()
-                                        .with("app", source.app())
-                                        .with("origin", source.origin())
-                                        .with("number", snapshot.number())));
+                new Order(
+                                "restore",
+                                volume.id(),
+                                volume.agentId(),
+                                null,
+                                null,
+                                node.orElse(null),
+                                null,
+                                null,
+                                new FromBackup(source.app(), source.origin(), snapshot.number()))
+                        .json());
         return transfer;
     }
 
     /** Lets the users of a volume start with the files of a restored backup that has only some paths. */
     public Transfer accept(Volume volume) {
-        return start("accept", volume, Json.object());
+        return start("accept", volume, null, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -205,12 +229,7 @@ public final class Volumes {
     public Transfer create(String name, Optional<String> node, Optional<String> engine, boolean archive) {
         return start(
                 groupOf(name),
-                Json.object()
-                        .with("kind", "create")
-                        .with("volume", name)
-                        .with("to", node.map(Json::of).orElse(Json.MISSING))
-                        .with("engine", engine.map(Json::of).orElse(Json.MISSING))
-                        .with("archive", archive));
+                new Order("create", name, null, null, null, node.orElse(null), engine.orElse(null), archive, null));
     }
 
     /** The group in the full name of a volume, or in the id of an app. */
@@ -238,15 +257,25 @@ public final class Volumes {
         return api.get(PATH + "/engine?app=" + Paths.value(group) + "&name=" + Paths.value(name), EngineVolumes.class);
     }
 
-    private Transfer start(String kind, Volume volume, Json order) {
+    private Transfer start(
+            String kind, Volume volume, @Nullable Boolean live, Optional<String> from, Optional<String> to) {
         return start(
                 volume.app(),
-                order.with("kind", kind).with("volume", volume.id()).with("agentId", volume.agentId()));
+                new Order(
+                        kind,
+                        volume.id(),
+                        volume.agentId(),
+                        live,
+                        from.orElse(null),
+                        to.orElse(null),
+                        null,
+                        null,
+                        null));
     }
 
-    private Transfer start(String owner, Json order) {
+    private Transfer start(String owner, Order order) {
         Transfer transfer = new Transfer(owner);
-        api.send("PUT", transfer.path + transfer.query, order);
+        api.send("PUT", transfer.path + transfer.query, order.json());
         return transfer;
     }
 

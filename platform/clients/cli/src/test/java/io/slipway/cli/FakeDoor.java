@@ -21,14 +21,17 @@ import io.slipway.client.Machine;
 import io.slipway.client.Master;
 import io.slipway.client.Network;
 import io.slipway.client.Nodes;
+import io.slipway.client.Overview;
 import io.slipway.client.Policies;
 import io.slipway.client.ProblemReport;
 import io.slipway.client.Production;
 import io.slipway.client.Release;
 import io.slipway.client.ReleasePlan;
 import io.slipway.client.Secret;
+import io.slipway.client.ServiceReports;
 import io.slipway.client.ServiceUser;
 import io.slipway.client.Spark;
+import io.slipway.client.Timeseries;
 import io.slipway.client.Volumes;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -51,6 +54,14 @@ final class FakeDoor implements HttpHandler, AutoCloseable {
     /** The responses to these requests are completed. */
     private static final Map<String, Class<? extends Record>> RECORDS = Map.ofEntries(
             entry("GET /slipway/v1/volumes", Volumes.Listing.class),
+            entry("GET /slipway/v1/overview/counts", Overview.Counts.class),
+            entry("GET /slipway/v1/overview/(services|nodes|tasks)", Overview.Page.class),
+            entry("GET /slipway/v1/overview/services/.*", Overview.Service.class),
+            entry("GET /service/.*/pod/status", ServiceReports.Nodes.class),
+            entry("GET /services/.*/copies", ServiceReports.Verdict.class),
+            entry(".* /api/v1/files.*", Timeseries.Upload.class),
+            entry("GET .*/dead-letters/open", Timeseries.OpenLetters.class),
+            entry("POST .*/dead-letters/replay", Timeseries.Replayed.class),
             entry("GET /slipway/v1/folders", Folders.Listing.class),
             entry("GET /system/v1/policies/effective", Policies.Effective.class),
             entry("GET /slipway/v1/.*/rollback", Groups.Rollback.class),

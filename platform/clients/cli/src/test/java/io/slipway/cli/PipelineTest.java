@@ -57,7 +57,8 @@ class PipelineTest {
 
     private String status(String state) {
         return """
-            {"name": "power.csv", "state": "STATE", "kind": "CSV", "bytes": 62, "bytesRead": 31, "remarks": [],
+            {"name": "power.csv", "state": "STATE", "kind": "CSV", "deleted": 1,
+                 "bytes": 62, "bytesRead": 31, "remarks": [],
              "columns": [{"name": "kw", "use": "value", "examples": ["12.5", "x"]}],
              "questions": [{"option": "zone", "text": "where were they written?", "choices": []}],
              "assumptions": GUESSES,

@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  * recorded last, so no task can get the volume before its content is complete.
  */
 final class Creation extends TransferCore {
-    private final Transfer.Order order;
+    private final Volumes.Order order;
     private final PathId group;
     private final String framework;
     private final List<VolumeLocation> existing;
     private final String unique;
 
     /** @param unique a random part for its id */
-    Creation(Transfer.Order order, PathId group, String framework, List<VolumeLocation> existing, String unique) {
+    Creation(Volumes.Order order, PathId group, String framework, List<VolumeLocation> existing, String unique) {
         this.order = order;
         this.group = group;
         this.framework = framework;

@@ -59,7 +59,7 @@ sealed interface Effect {
 
     record FindInEngines(String name) implements Question<Volumes.EngineVolumes> {}
 
-    record FindBackup(Transfer.FromBackup backup) implements Question<BackupCalls.Repository> {}
+    record FindBackup(Volumes.FromBackup backup) implements Question<BackupCalls.Repository> {}
 
     /** @param verb {@code create}, {@code accept} or {@code delete} */
     record Change(Agent agent, String verb, VolumeCalls.Delete volume) implements Question<VolumeCalls.Delete> {}

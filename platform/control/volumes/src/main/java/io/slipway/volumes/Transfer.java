@@ -1,6 +1,7 @@
 package io.slipway.volumes;
 
 import io.slipway.client.Volumes;
+import io.slipway.client.Volumes.Order;
 import io.slipway.http.HttpResponse;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
@@ -30,32 +31,6 @@ final class Transfer {
     private volatile AgentVolumes.@Nullable Session session;
     private volatile long usedNanos;
     private volatile boolean cancelled;
-
-    /**
-     * What the client asks for.
-     *
-     * @param kind {@code backup}, {@code restore}, {@code move}, {@code create} or {@code accept}
-     * @param volume its id; to create one, its full name
-     * @param engine to create one: the volume of an engine whose data it gets
-     * @param archive to create one: whether the client sends its content
-     * @param agentId of the volume, if several have its id
-     * @param live for a backup: the instance keeps running
-     * @param from for a restore: another volume of the app, in place of an upload
-     * @param to for a move, a new volume or a lost one: the id or host of a node; null for any
-     */
-    record Order(
-            String kind,
-            String volume,
-            @Nullable String agentId,
-            @Nullable Boolean live,
-            @Nullable String from,
-            @Nullable String to,
-            @Nullable String engine,
-            @Nullable Boolean archive,
-            @Nullable FromBackup backup) {}
-
-    /** A scheduled backup as the source of a restore, with the app and the origin of its volume. */
-    record FromBackup(String app, String origin, long number) {}
 
     private record Stage(String state, String message) {}
 

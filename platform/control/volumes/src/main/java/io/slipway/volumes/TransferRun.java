@@ -46,7 +46,7 @@ final class TransferRun extends TransferCore {
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
     private static final Label MARK = Labels.named("SLIPWAY_BACKUP_MARK");
 
-    private final Transfer.Order order;
+    private final Volumes.Order order;
     private final VolumeCatalog.Found found;
     private final Item item;
     private final ChangeReview review;
@@ -67,7 +67,7 @@ final class TransferRun extends TransferCore {
      * @param unique a random part for the ids of new folders
      * @throws ApiError if the app has no such volume
      */
-    TransferRun(Transfer.Order order, VolumeCatalog.Found found, ChangeReview review, Instant now, String unique) {
+    TransferRun(Volumes.Order order, VolumeCatalog.Found found, ChangeReview review, Instant now, String unique) {
         this.order = order;
         this.found = found;
         this.review = review;
@@ -489,7 +489,7 @@ final class TransferRun extends TransferCore {
                 && known.users().stream().anyMatch(user -> !user.images().isEmpty());
         VolumeCalls.Write write =
                 new VolumeCalls.Write(found.framework(), volume.persistenceId(), volume.disk(), forImage, setuid, time);
-        Transfer.FromBackup backup = order.backup();
+        Volumes.FromBackup backup = order.backup();
         if (backup == null) {
             open(Agent.of(volume), "write", write, then);
             return;

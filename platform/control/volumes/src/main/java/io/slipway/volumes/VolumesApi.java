@@ -98,7 +98,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
                     .about((request, path) ->
                             apps(request).map(PathId::toString).toList())
                     .query(APP, Parameter.text("backupOf", "The app whose backup is restored, if it is another."))
-                    .reads(Transfer.Order.class)
+                    .reads(Volumes.Order.class)
                     .returns(200, Volumes.Progress.class)
                     .by((api, request, path) -> api.start(request, path.get("id"))),
             Route.of("getTransfer", "GET", TRANSFER, Need.CHANGE, "Returns the state of a transfer.")
@@ -285,7 +285,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     }
 
     private TransferCore work(HttpRequest request, Transfer transfer, VolumeCatalog.Found found) {
-        Transfer.Order order = transfer.order();
+        Volumes.Order order = transfer.order();
         String unique = context.ids().hex(4);
         if (!order.kind().equals("create")) {
             return new TransferRun(
@@ -328,13 +328,13 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
                 .forEach(reviewOf(request)::checkVolumesOf);
     }
 
-    private static Transfer.Order order(HttpRequest request) {
-        Transfer.Order order = body(request, Transfer.Order.class);
+    private static Volumes.Order order(HttpRequest request) {
+        Volumes.Order order = body(request, Volumes.Order.class);
         if (!order.kind().matches("backup|restore|move|create|accept")) {
             throw ApiError.badRequest(
                     "kind '" + order.kind() + "': expected backup, restore or move, or create or accept");
         }
-        Transfer.FromBackup backup = order.backup();
+        Volumes.FromBackup backup = order.backup();
         if (backup != null && (!order.kind().equals("restore") || order.from() != null)) {
             throw ApiError.badRequest("the field backup is only for a restore without the field from");
         }

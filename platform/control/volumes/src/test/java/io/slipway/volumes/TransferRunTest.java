@@ -155,7 +155,7 @@ class TransferRunTest {
     void aLostVolumeIsRestoredFromABackupOnAnotherNode() {
         volume = OLD.asLost();
 
-        assertThat(run(core(new Transfer.Order(
+        assertThat(run(core(new Volumes.Order(
                                 "restore",
                                 "old",
                                 null,
@@ -164,7 +164,7 @@ class TransferRunTest {
                                 null,
                                 null,
                                 null,
-                                new Transfer.FromBackup("/db", "old", 3))))
+                                new Volumes.FromBackup("/db", "old", 3))))
                         .done())
                 .isTrue();
         assertThat(trace)
@@ -191,7 +191,7 @@ class TransferRunTest {
     void aLiveBackupStopsNothingAndReportsChangedFiles() {
         answers.put("watch", new Effect.Client(false, Duration.ZERO, 1, null));
 
-        assertThat(run(core(new Transfer.Order("backup", "old", null, true, null, null, null, null, null))))
+        assertThat(run(core(new Volumes.Order("backup", "old", null, true, null, null, null, null, null))))
                 .isEqualTo(
                         new Effect.End(true, "files changed while they were read, so the archive may be inconsistent"));
         assertThat(trace).doesNotContain("stop");
@@ -230,7 +230,7 @@ class TransferRunTest {
 
     @Test
     void aNewVolumeGetsItsNameWhenItsContentIsComplete() {
-        Transfer.Order upload = new Transfer.Order("create", "/db/files", null, null, null, "b", null, true, null);
+        Volumes.Order upload = new Volumes.Order("create", "/db/files", null, null, null, "b", null, true, null);
 
         assertThat(run(new Creation(upload, APP, "marathon", List.of(), "1234abcd"))
                         .done())
@@ -246,8 +246,8 @@ class TransferRunTest {
 
     @Test
     void theVolumeOfAnEngineIsCopiedUnlessTheMastersKnowIt() {
-        Transfer.Order order =
-                new Transfer.Order("create", "/db/files", null, null, null, "b", "compose_files", null, null);
+        Volumes.Order order =
+                new Volumes.Order("create", "/db/files", null, null, null, "b", "compose_files", null, null);
 
         answers.put("findinengines", inEngine(null));
         assertThat(run(new Creation(order, APP, "marathon", List.of(), "1234abcd"))
@@ -304,12 +304,12 @@ class TransferRunTest {
                 "marathon", List.of(new VolumeCatalog.Item(row, known, stored, false)), List.of());
     }
 
-    private TransferCore core(Transfer.Order order) {
+    private TransferCore core(Volumes.Order order) {
         return new TransferRun(order, found(), ChangeReview.NONE, Instant.EPOCH, "1234abcd");
     }
 
     private Effect.End run(String kind) {
-        return run(core(new Transfer.Order(kind, "old", null, null, null, null, null, null, null)));
+        return run(core(new Volumes.Order(kind, "old", null, null, null, null, null, null, null)));
     }
 
     private Effect.End run(TransferCore core) {

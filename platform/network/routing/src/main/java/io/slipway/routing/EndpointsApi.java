@@ -1,7 +1,6 @@
 package io.slipway.routing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.Balancers;
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.endpoints.EndpointFeed;
@@ -17,7 +16,7 @@ import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
-import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DrainLabels;
 import io.slipway.marathonapi.PathId;
@@ -25,8 +24,11 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.runtime.collections.PersistentMap;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +40,7 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
             Route.of("listEndpoints", "GET", PATH, Need.VIEW, "Lists the apps for load balancers, with their tasks.")
                     .shows(Shows.ROUTES)
                     .query(Parameter.text("since", "Wait until the version is another than this."))
-                    .returns(200, "version:text apps:[BalancedApp]")
+                    .returns(200, Balancers.Apps.class)
                     .by((api, request, path) -> api.list(request)));
 
     /** What it serves. */
@@ -87,10 +89,10 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
         if (!sight.isLimited()) {
             return page;
         }
-        JsonNode json = Json.parse(page);
-        json.withArrayProperty("apps")
-                .removeIf(app -> !sight.sees(app.path("id").asText()));
-        return Json.bytes(json);
+        Balancers.Apps all = JsonCodec.PLAIN.read(page, Balancers.Apps.class);
+        return JsonCodec.PLAIN.bytes(new Balancers.Apps(
+                all.version(),
+                all.apps().stream().filter(app -> sight.sees(app.id())).toList()));
     }
 
     /** Answers the requests that wait, which would delay the end of the server. */
@@ -100,18 +102,21 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
     }
 
     private static byte[] page(PersistentMap<PathId, AppEndpoints> apps, String version) {
-        return Json.bytes(
-                Json.object().put("version", version).set("apps", Json.array(apps.values(), EndpointsApi::json)));
+        return JsonCodec.PLAIN.bytes(new Balancers.Apps(
+                version, apps.values().stream().map(EndpointsApi::app).toList()));
     }
 
     /** Load balancers that do not read {@code versions} use the labels of the one that gets most requests. */
-    private static JsonNode json(AppEndpoints known) {
+    private static Balancers.App app(AppEndpoints known) {
         List<AppEndpoints.Version> versions = known.versions();
         AppEndpoints.Version main = versions.stream()
                 .reduce((one, later) -> share(one) > share(later) ? one : later)
                 .orElseThrow();
-        ObjectNode json = json(new AppEndpoints.Version(main.app(), known.endpoints(), main.unreachable()));
-        return versions.size() == 1 ? json : json.set("versions", Json.array(versions, EndpointsApi::json));
+        return app(
+                new AppEndpoints.Version(main.app(), known.endpoints(), main.unreachable()),
+                versions.size() == 1
+                        ? List.of()
+                        : versions.stream().map(one -> app(one, List.of())).toList());
     }
 
     private static long share(AppEndpoints.Version version) {
@@ -121,38 +126,35 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
                 .sum();
     }
 
-    private static ObjectNode json(AppEndpoints.Version known) {
+    private static Balancers.App app(AppEndpoints.Version known, List<Balancers.App> versions) {
         RunSpec app = known.app();
-        ObjectNode json = Json.object()
-                .put("id", app.id().toString())
-                .put("configuredAt", Timestamps.format(app.versionInfo().lastConfigChangeAt()));
-        json.put("responseSeconds", DrainLabels.responseTime(app).toSeconds());
-        ObjectNode labels = json.putObject("labels");
-        app.labels().forEach((name, value) -> {
-            if (name.startsWith(AppDefinition.BALANCER_LABELS)) {
-                labels.put(name, value);
-            }
-        });
-        app.servicePorts().forEach(json.putArray("servicePorts")::add);
-        app.httpPortIndexes().forEach(json.putArray("httpPortIndexes")::add);
-        if (app.portRequests().stream().anyMatch(port -> port.hostPort() == null)) {
-            app.portRequests().stream()
-                    .map(port -> Objects.requireNonNullElse(port.containerPort(), 0))
-                    .forEach(json.putArray("containerPorts")::add);
-        }
-        if (!known.unreachable().isEmpty()) {
-            json.set("unreachable", Json.array(known.unreachable(), EndpointsApi::json));
-        }
-        return json.set("endpoints", Json.array(known.endpoints(), EndpointsApi::json));
+        Map<String, String> labels = new LinkedHashMap<>(app.labels());
+        labels.keySet().removeIf(name -> !name.startsWith(AppDefinition.BALANCER_LABELS));
+        List<Integer> containerPorts = app.portRequests().stream().allMatch(port -> port.hostPort() != null)
+                ? List.of()
+                : app.portRequests().stream()
+                        .map(port -> Objects.requireNonNullElse(port.containerPort(), 0))
+                        .toList();
+        return new Balancers.App(
+                app.id().toString(),
+                Timestamps.format(app.versionInfo().lastConfigChangeAt()),
+                DrainLabels.responseTime(app).toSeconds(),
+                labels,
+                app.servicePorts(),
+                app.httpPortIndexes(),
+                containerPorts,
+                known.unreachable().stream().map(EndpointsApi::task).toList(),
+                known.endpoints().stream().map(EndpointsApi::task).toList(),
+                versions);
     }
 
-    private static JsonNode json(Endpoint endpoint) {
-        ObjectNode json = Json.object()
-                .put("task", endpoint.taskId())
-                .put("host", endpoint.host())
-                .put("state", endpoint.state().name())
-                .put("weight", endpoint.weight());
-        endpoint.ports().forEach(json.putArray("ports")::add);
-        return endpoint.address().isEmpty() ? json : json.put("address", endpoint.address());
+    private static Balancers.Task task(Endpoint endpoint) {
+        return new Balancers.Task(
+                endpoint.taskId(),
+                endpoint.host(),
+                endpoint.state().name(),
+                endpoint.weight(),
+                endpoint.ports(),
+                Optional.of(endpoint.address()).filter(address -> !address.isEmpty()));
     }
 }

@@ -1,5 +1,8 @@
 package io.slipway.routing;
 
+import io.slipway.client.Balancers.Grants;
+import io.slipway.client.Balancers.Login;
+import io.slipway.client.Balancers.TeamHosts;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -33,7 +36,7 @@ public final class GrantsApi implements HttpHandler {
                     PATH,
                     Need.BALANCER,
                     "Lists digests of the logins of routes, and the hosts that are reserved for teams.")
-            .returns(200, "logins:[object] teams:[object]")
+            .returns(200, Grants.class)
             .by((api, request, path) -> CompletableFuture.completedStage(api.list())));
 
     /** What it serves. */
@@ -45,21 +48,6 @@ public final class GrantsApi implements HttpHandler {
     private static final Pattern HASHED = Pattern.compile("[^:]*:(\\$(apr1|2[abxy]|[156y])\\$|\\{SHA}).*");
 
     private static final int LINES_MAX = 100;
-
-    /** @param hosts those that are reserved for it or shared with it */
-    public record TeamHosts(String path, List<String> hosts) {}
-
-    /**
-     * A secret that a version of an app names in a label.
-     *
-     * @param pairs SHA-256 of each {@code user:password}
-     * @param passwords the same of each password that holds for any user
-     * @param problem why it cannot be used; empty if it can
-     */
-    record Login(
-            String app, String configuredAt, String name, List<String> pairs, List<String> passwords, String problem) {}
-
-    private record Grants(List<Login> logins, List<TeamHosts> teams) {}
 
     private final Router router = ROUTES.router(this);
     private final EndpointFeed feed;

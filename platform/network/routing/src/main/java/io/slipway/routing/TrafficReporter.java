@@ -1,17 +1,18 @@
 package io.slipway.routing;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.client.Balancers;
+import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.http.FeedFollower;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
-import io.slipway.json.Json;
-import io.slipway.json.JsonPart;
+import io.slipway.json.JsonCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,8 +28,8 @@ public final class TrafficReporter implements FeedFollower.Copy {
 
     private final Source source;
     private Set<String> wanted = Set.of();
-    private @Nullable CompletableFuture<JsonNode> coming;
-    private JsonNode last = Json.array();
+    private @Nullable CompletableFuture<List<Balancers.TaskTraffic>> coming;
+    private List<Balancers.TaskTraffic> last = List.of();
 
     /**
      * A proxy.
@@ -60,25 +61,35 @@ public final class TrafficReporter implements FeedFollower.Copy {
 
     @Override
     public HttpRequest request() {
-        return HttpRequest.json("POST", TrafficApi.NODE, report().toString());
+        return HttpRequest.json(
+                "POST", TrafficApi.NODE, JsonCodec.PLAIN.tree(report()).toString());
     }
 
     @Override
     public void accept(byte[] page) {
-        wanted = Set.copyOf(JsonPart.root(Json.parse(page)).list("tasks", JsonPart::text));
+        wanted = Set.copyOf(JsonCodec.PLAIN.read(page, Balancers.Wanted.class).tasks());
     }
 
-    private JsonNode report() {
-        return Json.object()
-                .put("id", source.id())
-                .put("host", source.host())
-                .put("kind", source.kind().name())
-                .set("tasks", tasks());
+    private Balancers.Report report() {
+        return new Balancers.Report(
+                source.id(),
+                source.host(),
+                Optional.of(source.kind().name()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                tasks(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 
-    /** A busy proxy repeats its last report. A silent one would count as gone, and its tasks be stopped under it. */
-    private JsonNode tasks() {
-        CompletableFuture<JsonNode> asked = coming == null ? ask(wanted) : coming;
+    /**
+     * A busy proxy repeats its last report. A silent one would count as gone, and its tasks be stopped under it.
+     */
+    private List<Balancers.TaskTraffic> tasks() {
+        CompletableFuture<List<Balancers.TaskTraffic>> asked = coming == null ? ask(wanted) : coming;
         coming = null;
         last = asked.copy()
                 .completeOnTimeout(last, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
@@ -89,21 +100,18 @@ public final class TrafficReporter implements FeedFollower.Copy {
         return last;
     }
 
-    private CompletableFuture<JsonNode> ask(Set<String> tasks) {
+    private CompletableFuture<List<Balancers.TaskTraffic>> ask(Set<String> tasks) {
         CompletableFuture<Map<String, TaskTraffic>> answer = tasks.isEmpty()
                 ? CompletableFuture.completedFuture(Map.of())
                 : source.traffic().apply(tasks);
-        return answer.thenApply(known ->
-                Json.array(tasks, task -> json(task, known.getOrDefault(task, TaskTraffic.NONE))));
+        return answer.thenApply(known -> tasks.stream()
+                .map(task -> traffic(task, known.getOrDefault(task, TaskTraffic.NONE)))
+                .toList());
     }
 
-    private static JsonNode json(String task, TaskTraffic traffic) {
-        return Json.object()
-                .put("task", task)
-                .put("weight", traffic.weight())
-                .put("open", traffic.open())
-                .put("requests", traffic.counts().requests())
-                .put("errors", traffic.counts().errors())
-                .put("millis", traffic.counts().millis());
+    private static Balancers.TaskTraffic traffic(String task, TaskTraffic traffic) {
+        Counts counts = traffic.counts();
+        return new Balancers.TaskTraffic(
+                task, (long) traffic.weight(), traffic.open(), counts.requests(), counts.errors(), counts.millis());
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.node.master;
 
 import io.slipway.access.teams.Team;
+import io.slipway.client.Balancers;
 import io.slipway.http.paths.Started;
 import io.slipway.marathonapi.NetworkName;
 import io.slipway.routing.GrantsApi;
@@ -58,9 +59,9 @@ final class NetworkWiring {
                         : Optional.empty());
     }
 
-    private static List<GrantsApi.TeamHosts> teamHosts(Collection<Team> teams) {
+    private static List<Balancers.TeamHosts> teamHosts(Collection<Team> teams) {
         return teams.stream()
-                .map(team -> new GrantsApi.TeamHosts(
+                .map(team -> new Balancers.TeamHosts(
                         team.path().toString(),
                         teams.stream()
                                 .flatMap(owner -> owner.names().stream()

@@ -28,13 +28,7 @@ class ClientFieldsTest {
         "deploy, apply release"
     })
     void commandsReadOnlyFieldsOfRoutesAndOfFiles(String module, String packages) throws IOException {
-        Set<String> known = new HashSet<>(Set.of(
-                "authorization",
-                "consumerByteRate",
-                "producerByteRate",
-                "superUser",
-                "internal",
-                "postgresql")); // of data services
+        Set<String> known = new HashSet<>(Set.of("postgresql")); // a section of that package's options
         for (String description : List.of(OpenApi.FILE, CATALOGUE)) {
             known.addAll(List.of(Files.readString(Checkout.path(description))
                     .replaceAll("\"(description|summary)\" *: \".*", "")

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.access.policy.Permit;
+import io.slipway.client.json.MayBeMissing;
 import io.slipway.client.json.OmitEmpty;
 import io.slipway.http.paths.Body;
 import io.slipway.http.paths.Tree;
@@ -230,6 +231,7 @@ final class Schemas {
                 || component.getDeclaringRecord() == RunRequest.class;
         return type != Optional.class
                 && !component.getAccessor().isAnnotationPresent(OmitEmpty.class)
+                && !component.getAccessor().isAnnotationPresent(MayBeMissing.class)
                 && !component.getDeclaringRecord().isAnnotationPresent(OmitEmpty.class)
                 && !component.getAnnotatedType().isAnnotationPresent(Nullable.class)
                 && !(request && hasDefault);

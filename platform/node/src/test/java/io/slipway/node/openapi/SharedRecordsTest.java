@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +47,7 @@ class SharedRecordsTest {
     void bothSidesHaveTheSameJson(Class<? extends Record> type) throws ReflectiveOperationException {
         Record empty = Json.parse(Responses.complete("{}", type)).as(type);
 
-        for (Object sent : List.of(empty, filled(type))) {
+        for (Object sent : List.of(empty, filled(type, Set.of()))) {
             Json written = Json.parse(JsonCodec.PLAIN.bytes(sent));
             assertThat(written.as(type)).isEqualTo(sent);
             if (sent instanceof JsonRecord printed) {
@@ -54,10 +56,14 @@ class SharedRecordsTest {
         }
     }
 
-    /** Returns a value in which nothing is empty. */
-    private static Object filled(Type type) throws ReflectiveOperationException {
+    /** Returns a value in which nothing is empty, except for a list of the records around it. */
+    private static Object filled(Type type, Set<Type> outer) throws ReflectiveOperationException {
         if (type instanceof ParameterizedType generic) {
-            Object inner = filled(generic.getActualTypeArguments()[generic.getActualTypeArguments().length - 1]);
+            Type item = generic.getActualTypeArguments()[generic.getActualTypeArguments().length - 1];
+            if (outer.contains(item)) {
+                return List.of();
+            }
+            Object inner = filled(item, outer);
             return generic.getRawType() == Optional.class
                     ? Optional.of(inner)
                     : generic.getRawType() == List.class ? List.of(inner) : Map.of("key", inner);
@@ -66,7 +72,9 @@ class SharedRecordsTest {
         if (plain.isRecord()) {
             List<Object> values = new ArrayList<>();
             for (RecordComponent component : plain.getRecordComponents()) {
-                values.add(filled(component.getGenericType()));
+                values.add(filled(
+                        component.getGenericType(),
+                        Stream.concat(outer.stream(), Stream.of(type)).collect(Collectors.toSet())));
             }
             Class<?>[] types = Stream.of(plain.getRecordComponents())
                     .map(RecordComponent::getType)

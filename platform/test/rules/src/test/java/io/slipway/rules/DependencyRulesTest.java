@@ -86,7 +86,7 @@ class DependencyRulesTest {
             may("routing", "client endpoints http runtime " + API),
             may("dns", "http runtime json"),
             may("vips", "client endpoints http runtime json marathonapi"),
-            may("services", "endpoints membership replication http runtime " + API),
+            may("services", "client endpoints membership replication http runtime " + API),
             may("autoscale", "client endpoints membership replication http runtime json marathonapi"),
             may("overview", "client master scheduler jobs placement events replication http runtime resources " + API),
             may(
@@ -121,7 +121,7 @@ class DependencyRulesTest {
             may("universe.jenkins", FRAMEWORK_SDK),
             may("universe.spark", FRAMEWORK_SDK),
             may("universe.sparkmanager", ""),
-            may("pipeline.timeseries", "universe.discovery runtime"),
+            may("pipeline.timeseries", "universe.discovery client runtime"),
             may("pipeline.batch", "pipeline.timeseries runtime"),
             may("client", "http runtime resources " + API),
             may("testcontainers", "client http runtime"),
@@ -438,7 +438,7 @@ class DependencyRulesTest {
                 "io.slipway.pipeline.timeseries.http..");
         onlyIn("com.google.re2j..", "io.slipway.agent.logs.search..", "io.slipway.pipeline.timeseries.query.promql..");
         onlyIn("org.roaringbitmap..", "io.slipway.pipeline.timeseries.storage..");
-        onlyIn("io.opentelemetry..", "io.slipway.pipeline.timeseries.ingest.otlp..");
+        onlyIn("io.opentelemetry..", "io.slipway.pipeline.timeseries.ingest.otlp..", "io.slipway.agent.logs.forward..");
         onlyIn("com.github.dockerjava..", "io.slipway.agent.container.docker..", "io.slipway.testcontainers..");
         onlyIn("org.testcontainers..", "io.slipway.testcontainers..");
         onlyIn("com.sun.jna..", "io.slipway.agent.container.gateway..");

@@ -1,6 +1,6 @@
 package io.slipway.testing;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -59,7 +59,7 @@ public final class Responses {
     private static boolean isRequired(Method accessor) {
         return accessor.getGenericReturnType() instanceof Class
                 && Stream.of(accessor.getAnnotations())
-                        .noneMatch(one -> one.annotationType().isAnnotationPresent(JsonInclude.class));
+                        .noneMatch(one -> one.annotationType().isAnnotationPresent(JacksonAnnotationsInside.class));
     }
 
     private static Object neutral(Class<?> type) {

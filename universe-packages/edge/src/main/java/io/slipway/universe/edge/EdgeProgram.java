@@ -1,5 +1,6 @@
 package io.slipway.universe.edge;
 
+import io.slipway.client.Balancers;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
@@ -129,7 +130,9 @@ public final class EdgeProgram {
                 .toList();
     }
 
-    /** Processes of different users cannot share a port. So it gets ready, and listens when the other has stopped. */
+    /**
+     * Processes of different users cannot share a port. So it gets ready, and listens when the other has stopped.
+     */
     private void checkPorts(Front ports, List<Integer> closed) {
         for (int port : closed) {
             if (!HaProxy.isTaken(ports, port) || !isOfEarlierInstance(port)) {
@@ -284,16 +287,15 @@ public final class EdgeProgram {
         if (response.status() != 200) {
             throw new IOException("the cluster has answered " + response.status());
         }
-        Json page = Json.parse(response.body());
-        List<App> apps = page.get("apps").items().stream()
-                .flatMap(app -> App.versions(app).stream())
-                .toList();
+        Balancers.Apps page = Json.parse(response.body()).as(Balancers.Apps.class);
+        List<App> apps =
+                page.apps().stream().flatMap(app -> App.versions(app).stream()).toList();
         if (apps.stream().anyMatch(App::hasLogin)
                 || !extras.lego().settings().provider().isEmpty()) {
             grants = readGrants();
         }
         Map<String, String> contested = edge.takeApps(apps, grants);
-        version = page.get("version").text("");
+        version = page.version();
         if (!contested.equals(owners)) { // for other instances, and for the next start
             secrets.put(
                     OWNERS,
@@ -309,7 +311,7 @@ public final class EdgeProgram {
     private Grants readGrants() throws IOException, InterruptedException, ExecutionException, TimeoutException {
         HttpResponse.Full response = get("/net/v1/grants");
         return switch (response.status()) {
-            case 200 -> Grants.of(Json.parse(response.body()));
+            case 200 -> Grants.of(Json.parse(response.body()).as(Balancers.Grants.class));
             case 403 ->
                 new Grants(List.of(), Map.of(), "this load balancer may not read logins; name it edge or edge/NAME");
             default -> throw new IOException("the cluster has answered " + response.status());

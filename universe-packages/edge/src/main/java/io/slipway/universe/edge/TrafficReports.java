@@ -1,5 +1,6 @@
 package io.slipway.universe.edge;
 
+import io.slipway.client.Balancers;
 import io.slipway.client.EdgeStatus;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
@@ -10,7 +11,6 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.universe.edge.floating.FloatingAddress;
 import io.slipway.universe.edge.haproxy.AnswerCounter;
 import io.slipway.universe.edge.haproxy.Traffic;
-import io.slipway.universe.edge.route.Routes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -45,42 +45,32 @@ final class TrafficReports {
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         Map<String, Traffic> known = wanted.isEmpty() ? Map.of() : edge.traffic();
         edge.checkLog(Clock.system().now());
-        Json report = Json.object()
-                .with("id", id)
-                .with("host", host)
-                .with("task", task)
-                .with("backends", backends())
-                .with(
-                        "routes",
-                        Json.array(edge.answers().stream()
-                                .map(TrafficReports::json)
-                                .toList()))
-                .with(
-                        "refused",
-                        Json.array(edge.refused().stream()
-                                .map(TrafficReports::json)
-                                .toList()))
-                .with("faults", Json.records(faults(edge)))
-                .with(
-                        "tasks",
-                        Json.array(wanted.stream()
-                                .map(task -> json(task, known.getOrDefault(task, Traffic.NONE)))
-                                .toList()));
-        if (floating.isPresent()) {
-            report = report.with("floating", floating.get().addresses().get(0))
-                    .with("holds", floating.get().holds());
-        }
-        HttpResponse.Full response = cluster.send(
-                        HttpRequest.json("POST", "/net/v1/traffic/balancer", report.toString()))
+        var report = new Balancers.Report(
+                id,
+                host,
+                Optional.empty(),
+                Optional.of(task),
+                floating.map(address -> address.addresses().get(0)),
+                floating.map(FloatingAddress::holds),
+                wanted.stream()
+                        .map(one -> traffic(one, known.getOrDefault(one, Traffic.NONE)))
+                        .toList(),
+                edge.refused().stream()
+                        .map(one -> new Balancers.Refused(one.app(), one.configuredAt(), one.reason()))
+                        .toList(),
+                faults(edge),
+                backends(),
+                edge.answers().stream().map(TrafficReports::traffic).toList());
+        HttpResponse.Full response = cluster.send(HttpRequest.json(
+                        "POST", "/net/v1/traffic/balancer", report.json().toString()))
                 .get(15, TimeUnit.SECONDS);
         refused = response.status() == 401 || response.status() == 403;
         if (response.status() != 200) {
             throw new IOException("the cluster has answered " + response.status());
         }
-        Json answer = Json.parse(response.body());
-        wanted = answer.get("tasks").texts();
-        floating.ifPresent(
-                address -> address.takeRivals("leader", answer.get("rivals").texts()));
+        Balancers.Wanted next = Json.parse(response.body()).as(Balancers.Wanted.class);
+        wanted = next.tasks();
+        floating.ifPresent(address -> address.takeRivals("leader", next.rivals().orElse(List.of())));
     }
 
     /** As the leader and the status page have them. */
@@ -96,43 +86,25 @@ final class TrafficReports {
                 .toList();
     }
 
-    private static Json json(Edge.Answered route) {
+    private static Balancers.RouteTraffic traffic(Edge.Answered route) {
         AnswerCounter.Answers counts = route.answers();
-        return Json.object()
-                .with("app", route.app())
-                .with("route", route.route())
-                .with(
-                        "answers",
-                        Json.object()
-                                .with("good", counts.good())
-                                .with("rejected", counts.rejected())
-                                .with("failed", counts.failed()))
-                .with("open", counts.open());
+        return new Balancers.RouteTraffic(
+                route.app(),
+                route.route(),
+                new Balancers.Responses(counts.good(), counts.rejected(), counts.failed()),
+                counts.open());
     }
 
-    private Json backends() throws IOException {
-        return Json.array(edge.outages().entrySet().stream()
-                .map(app -> Json.object()
-                        .with("app", app.getKey())
-                        .with("failure", app.getValue().isEmpty() ? "" : "edge on " + host + " " + app.getValue()))
-                .toList());
+    private List<Balancers.Backends> backends() throws IOException {
+        return edge.outages().entrySet().stream()
+                .map(app -> new Balancers.Backends(
+                        app.getKey(), app.getValue().isEmpty() ? "" : "edge on " + host + " " + app.getValue()))
+                .toList();
     }
 
-    private static Json json(Routes.Refused version) {
-        return Json.object()
-                .with("app", version.app())
-                .with("configuredAt", version.configuredAt())
-                .with("reason", version.reason());
-    }
-
-    private static Json json(String task, Traffic traffic) {
-        return Json.object()
-                .with("task", task)
-                .with("weight", traffic.weight())
-                .with("open", traffic.open())
-                .with("requests", traffic.requests())
-                .with("errors", traffic.errors())
-                .with("millis", traffic.millis());
+    private static Balancers.TaskTraffic traffic(String task, Traffic traffic) {
+        return new Balancers.TaskTraffic(
+                task, (long) traffic.weight(), traffic.open(), traffic.requests(), traffic.errors(), traffic.millis());
     }
 
     /** For the status page. Any thread. */

@@ -3,11 +3,13 @@ package io.slipway.universe.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.slipway.client.Balancers;
 import io.slipway.client.json.Json;
 import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
+import io.slipway.testing.Responses;
 import io.slipway.universe.edge.route.App;
 import io.slipway.universe.edge.route.Grants;
 import java.io.IOException;
@@ -82,11 +84,14 @@ class LostBackendsTest extends EdgeFixture {
 
     private void routeUnreachable(int port, String replacement) throws InterruptedException {
         edge.takeApps(
-                App.versions(Json.parse(
-                        """
+                App.versions(Json.parse(Responses.complete(
+                                """
                 {"id":"/db","labels":{"HAPROXY_GROUP":"external","HAPROXY_0_VHOST":"a"},"servicePorts":[0],
-                 "unreachable":[{"task":"old","host":"127.0.0.1","ports":[%d],"state":"READY"}],
-                 "endpoints":[{"task":"new","host":"127.0.0.1","ports":[%d],"state":"%s"}]}""".formatted(port, servers.get(0).getAddress().getPort(), replacement))),
+                 "responseSeconds":10,
+                 "unreachable":[{"task":"old","host":"127.0.0.1","ports":[%d],"weight":100,"state":"READY"}],
+                 "endpoints":[{"task":"new","host":"127.0.0.1","ports":[%d],"weight":100,"state":"%s"}]}""".formatted(port, servers.get(0).getAddress().getPort(), replacement),
+                                Balancers.App.class))
+                        .as(Balancers.App.class)),
                 Grants.NONE);
     }
 

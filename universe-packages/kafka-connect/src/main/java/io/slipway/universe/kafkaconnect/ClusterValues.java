@@ -2,8 +2,8 @@ package io.slipway.universe.kafkaconnect;
 
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
+import io.slipway.client.ServiceReports;
 import io.slipway.client.SlipwayClient;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
@@ -96,7 +96,7 @@ final class ClusterValues {
         if (part.equals("addresses")) {
             return read(
                     "the addresses of " + path,
-                    () -> String.join(",", running(path).get("address").texts()));
+                    () -> String.join(",", running(path).address()));
         }
         String one = address(path);
         return part.equals("host") ? one.substring(0, one.lastIndexOf(':')) : one.substring(one.lastIndexOf(':') + 1);
@@ -106,25 +106,24 @@ final class ClusterValues {
     String address(String path) {
         String what = "the address of " + path;
         return read(what, () -> {
-            Json endpoint = running(path);
-            List<String> addresses = endpoint.get("address").texts();
+            ServiceReports.Endpoint endpoint = running(path);
+            List<String> addresses = endpoint.address();
             App app = client.apps().get(appOf(path));
             String before = Optional.ofNullable(last.get(what))
                     .filter(addresses::contains)
                     .orElse(addresses.get(0));
             return app.instances() == 1
                     ? before
-                    : endpoint.get("vip")
-                            .text()
+                    : endpoint.vip()
                             .flatMap(vip -> reach.of(vip, app, addresses))
                             .orElse(before);
         });
     }
 
-    private Json running(String path) {
+    private ServiceReports.Endpoint running(String path) {
         String app = appOf(path);
-        Json endpoint = client.service(app).endpoint(path.substring(app.length() + 1));
-        if (endpoint.get("address").texts().isEmpty()) {
+        ServiceReports.Endpoint endpoint = client.service(app).endpoint(path.substring(app.length() + 1));
+        if (endpoint.address().isEmpty()) {
             throw new IllegalStateException("no node of " + app + " runs; see 'slipway app status " + app + "'");
         }
         return endpoint;

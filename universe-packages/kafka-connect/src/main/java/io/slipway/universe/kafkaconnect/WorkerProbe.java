@@ -1,6 +1,7 @@
 package io.slipway.universe.kafkaconnect;
 
 import io.slipway.client.Connector;
+import io.slipway.client.ServiceReports;
 import io.slipway.client.json.Json;
 import io.slipway.http.DoorProof;
 import io.slipway.http.Headers;
@@ -56,7 +57,7 @@ record WorkerProbe(Function<URI, HttpTransport> network, URI own, String proof) 
                 .map(one -> "the connector " + one.name() + (one.hasFailed() ? " has failed" : " is stalled")
                         + "; 'slipway service " + service + " connector list' says why")
                 .toList();
-        return Json.object().with("warnings", Json.texts(warnings)).toString();
+        return ServiceReports.Warnings.of(warnings).json().toString();
     }
 
     /** All, by name. A task in the {@link RetryLog} of its worker has the state {@code RETRYING}. */
@@ -80,7 +81,9 @@ record WorkerProbe(Function<URI, HttpTransport> network, URI own, String proof) 
         return all;
     }
 
-    /** What the worker of a running task reports about it. Each worker is asked once, and kept in {@code reports}. */
+    /**
+     * What the worker of a running task reports about it. Each worker is asked once, and kept in {@code reports}.
+     */
     private Json entry(Map<String, Json> reports, String path, String connector, Json task) {
         return task.get("state").text("").equals("RUNNING")
                 ? reports.computeIfAbsent(task.get("worker_id").text(""), worker -> report(worker, path))

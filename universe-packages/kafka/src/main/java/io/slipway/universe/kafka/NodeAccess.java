@@ -1,6 +1,6 @@
 package io.slipway.universe.kafka;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.ServiceReports;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.time.Clock;
 import io.slipway.universe.discovery.operation.NodeOperation;
@@ -97,14 +97,17 @@ final class NodeAccess {
 
     /** What a client has to know besides addresses and its user. */
     private String client() {
-        return Json.object()
-                .with("protocol", security.protocol())
-                .with(
-                        "authorities",
-                        certificates.map(CertificateRenewal::authorities).orElse(""))
-                .with(
-                        "certificateExpires",
-                        certificates.map(each -> each.expires().toString()).orElse(""))
+        return new ServiceReports.ClientSettings(
+                        Optional.of(security.protocol()),
+                        Optional.of(certificates
+                                .map(CertificateRenewal::authorities)
+                                .orElse("")),
+                        Optional.of(certificates
+                                .map(each -> each.expires().toString())
+                                .orElse("")),
+                        Optional.empty(),
+                        Map.of())
+                .json()
                 .toString();
     }
 

@@ -1,7 +1,9 @@
 package io.slipway.universe.postgresql;
 
+import io.slipway.client.ServiceReports;
 import io.slipway.client.ServiceUser;
 import io.slipway.client.json.Json;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,14 +116,15 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
                 .orElseThrow(() -> new IllegalArgumentException("there is no user '" + name + "'"));
         String address = state.requirePrimary().address();
         int colon = address.lastIndexOf(':');
-        Json variables = Json.object()
-                .with("PGHOST", address.substring(0, colon))
-                .with("PGPORT", address.substring(colon + 1))
-                .with("PGDATABASE", user.databases("_read").stream().findFirst().orElse("postgres"))
-                .with("PGUSER", name);
-        return Json.object()
-                .with("secret", user.secret.isEmpty() ? secrets.pathOf(name) : user.secret)
-                .with("variables", variables);
+        Map<String, String> variables = new LinkedHashMap<>();
+        variables.put("PGHOST", address.substring(0, colon));
+        variables.put("PGPORT", address.substring(colon + 1));
+        variables.put("PGDATABASE", user.databases("_read").stream().findFirst().orElse("postgres"));
+        variables.put("PGUSER", name);
+        String secret = user.secret.isEmpty() ? secrets.pathOf(name) : user.secret;
+        return new ServiceReports.ClientSettings(
+                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(secret), variables)
+                .json();
     }
 
     private boolean isDeclared(String user) {

@@ -1,5 +1,6 @@
 package io.slipway.universe.postgresql;
 
+import io.slipway.client.ServiceReports;
 import io.slipway.client.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +84,7 @@ record Reports(Role role, Sql sql, Backups backups, NodeSettings node) {
         if (backups.backRest().isOn() && !failure.isEmpty()) {
             all.add("the last backup has failed: " + failure);
         }
-        return list("warnings", all.stream().map(Json::of));
+        return ServiceReports.Warnings.of(all).json().toString();
     }
 
     /** The warnings about what waits for a person. */

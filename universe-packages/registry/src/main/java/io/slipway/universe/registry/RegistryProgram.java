@@ -2,6 +2,7 @@ package io.slipway.universe.registry;
 
 import io.slipway.client.ClientException;
 import io.slipway.client.Secrets;
+import io.slipway.client.ServiceReports;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
@@ -104,7 +105,7 @@ public final class RegistryProgram {
                 settings.healthPort(),
                 () -> distribution.answers() ? Optional.empty() : Optional.of("Distribution does not answer"));
         NodeOperation warnings = (parameters, progress) ->
-                Json.object().with("warnings", Json.texts(cleanings.warnings())).toString();
+                ServiceReports.Warnings.of(cleanings.warnings()).json().toString();
         NodeOperation deletions =
                 (query, progress) -> Deletions.report(cleanings.deletions(Deletions.values(query)), List.of());
         OperationServer.serve(

@@ -1,5 +1,6 @@
 package io.slipway.universe.registry;
 
+import io.slipway.client.Images;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -61,10 +61,8 @@ record RemovedTeams(HttpTransport cluster, Store store, Pushes pushes, String sh
                                 ? Needs.WHO_MAY_ASK
                                 : answer.status() + " " + answer.text()));
             }
-            return Json.parse(answer.body()).get("removed").fields().entrySet().stream()
-                    .collect(Collectors.toMap(
-                            Map.Entry::getKey,
-                            one -> NAME.format(Instant.parse(one.getValue().text("")))));
+            return Json.parse(answer.body()).as(Images.RemovedTeams.class).removed().entrySet().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, one -> NAME.format(one.getValue())));
         });
     }
 

@@ -2,8 +2,10 @@ package io.slipway.pipeline.timeseries.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.slipway.client.json.JsonRecord;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -20,7 +22,9 @@ public record Response(int status, String contentType, Body body) {
     /** Creates a JSON response. */
     public static Response json(int status, Object value) {
         try {
-            byte[] bytes = JSON.writeValueAsBytes(value);
+            byte[] bytes = value instanceof JsonRecord shared
+                    ? shared.json().toString().getBytes(StandardCharsets.UTF_8)
+                    : JSON.writeValueAsBytes(value);
             return new Response(status, "application/json; charset=UTF-8", out -> out.write(bytes));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("cannot write " + value + " as JSON", e);

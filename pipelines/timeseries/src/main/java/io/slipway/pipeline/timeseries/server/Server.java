@@ -1,7 +1,6 @@
 package io.slipway.pipeline.timeseries.server;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.ServiceReports;
 import io.slipway.pipeline.timeseries.http.ProgramStatus;
 import io.slipway.pipeline.timeseries.http.Queries;
 import io.slipway.pipeline.timeseries.http.Request;
@@ -24,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -178,14 +178,14 @@ public final class Server {
     private String warnings() {
         Findings own = setup.findings();
         Findings kept = keeper.findings();
-        ObjectNode report = JsonNodeFactory.instance.objectNode();
-        if (own.loss().isPresent() || kept.loss().isPresent()) {
-            report.put("critical", true);
-        }
-        Stream.of(own.loss().stream(), kept.loss().stream(), own.warnings().stream(), kept.warnings().stream())
+        List<String> all = Stream.of(
+                        own.loss().stream(), kept.loss().stream(), own.warnings().stream(), kept.warnings().stream())
                 .flatMap(some -> some)
-                .forEach(report.putArray("warnings")::add);
-        return report.toString();
+                .toList();
+        boolean critical = own.loss().isPresent() || kept.loss().isPresent();
+        return new ServiceReports.Warnings(critical, all, Optional.empty(), Optional.empty())
+                .json()
+                .toString();
     }
 
     /** What a wipe or other options would delete. */

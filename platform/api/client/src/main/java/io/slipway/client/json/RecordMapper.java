@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Converts between records and {@link Json}, with the same result as the servers' {@code JsonCodec}. Commands cannot
  * use that codec, because loading databind would slow down each start.
  *
- * <p>A missing field is an error, unless its component is an {@code Optional}, a list, a map, or {@link OmitEmpty}.
- * Unknown fields are ignored, because later versions add some.
+ * <p>A missing field is an error, unless its component is an {@code Optional}, a list or a map, or is marked with
+ * {@link OmitEmpty} or {@link MayBeMissing}. Unknown fields are ignored, because later versions add some.
  */
 final class RecordMapper {
     private static final Map<Type, Object> EMPTY = Map.of(
@@ -154,7 +154,8 @@ final class RecordMapper {
         for (int i = 0; i < values.length; i++) {
             Field field = shape.fields.get(i);
             Json value = field.unwrapped ? json : field.rest ? rest(json, shape) : json.get(field.name);
-            boolean omitted = field.omitEmpty && (value.isMissing() || value.equals(Json.NULL));
+            boolean omitted = (value.isMissing() || value.equals(Json.NULL))
+                    && (field.omitEmpty || field.accessor.isAnnotationPresent(MayBeMissing.class));
             values[i] = omitted && EMPTY.containsKey(field.type)
                     ? EMPTY.get(field.type)
                     : read(value, field.type, field.name);
@@ -209,6 +210,9 @@ final class RecordMapper {
             value = field.accessor.invoke(record);
         } catch (IllegalAccessException | InvocationTargetException e) {
             throw new IllegalStateException("cannot read " + field.accessor, e);
+        }
+        if (value == null) {
+            return;
         }
         Json json = write(value);
         boolean empty = value.equals(EMPTY.get(field.type)) || value.equals(List.of()) || value.equals(Map.of());

@@ -70,7 +70,7 @@ public final class States {
             }
             lines.add("State: "
                     + (outage.isPresent() && service.status().equals("running") ? "unavailable" : service.status()));
-            if (service.json().get("held").flag(false)) {
+            if (service.held().orElse(false)) {
                 lines.add("  'slipway release promote " + id + "' continues, 'slipway release abort " + id
                         + "' rolls back");
             }

@@ -5,7 +5,9 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Capacity;
 import io.slipway.client.Node;
+import io.slipway.client.Overview;
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,14 +45,14 @@ final class NodeShow extends ApiCommand {
                 .filter(one -> one.id().equals(node.id()))
                 .findFirst();
         PresentLoad present = PresentLoad.of(context(), client(), node);
-        Json machine = present.machine();
-        List<Json> tasks = present.addTo(client().overview().tasks(node.id()));
+        Optional<PresentLoad.MachineLoad> machine = present.machine();
+        List<PresentLoad.TaskLoad> tasks = present.addTo(client().overview().tasks(node.id()));
         if (json()) {
             terminal()
                     .json(node.json()
                             .with("load", load.map(Capacity.Load::json).orElse(Json.object()))
-                            .with("machine", machine)
-                            .with("tasks", Json.array(tasks)));
+                            .with("machine", machine.map(JsonRecord::json).orElse(Json.MISSING))
+                            .with("tasks", Json.records(tasks)));
             return;
         }
         terminal()
@@ -59,12 +61,12 @@ final class NodeShow extends ApiCommand {
         if (!node.notOffered().isEmpty()) {
             terminal().line("It gets no new tasks: " + node.notOffered());
         }
-        if (usage && machine.isObject()) {
+        if (usage && machine.isPresent()) {
             terminal()
                     .line("The whole machine now uses "
-                            + Math.round(100 * machine.get("cpuShare").decimal(0)) + " % of its CPUs, and "
-                            + Format.mebibytes(machine.get("memUsed").decimal(0)) + " of "
-                            + Format.mebibytes(machine.get("mem").decimal(0)) + " of memory.");
+                            + Math.round(100 * machine.get().cpuShare().doubleValue()) + " % of its CPUs, and "
+                            + Format.mebibytes(machine.get().memUsed().doubleValue()) + " of "
+                            + Format.mebibytes(machine.get().mem().doubleValue()) + " of memory.");
         }
         Table amounts = new Table("", "TOTAL", "BOOKED", "USED");
         amounts.row(amounts("CPUs", "cpus", node, load)).row(amounts("Memory", "mem", node, load));
@@ -84,7 +86,7 @@ final class NodeShow extends ApiCommand {
         };
     }
 
-    private void print(List<Json> tasks) {
+    private void print(List<PresentLoad.TaskLoad> tasks) {
         if (tasks.isEmpty()) {
             terminal().line("It runs no task.");
             return;
@@ -96,19 +98,15 @@ final class NodeShow extends ApiCommand {
         table.print(terminal());
     }
 
-    private String[] cells(Json task) {
-        List<String> cells = new ArrayList<>(List.of(
-                task.get("id").text(""),
-                task.get("status").text(""),
-                Format.decimal(task.get("cpus").decimal(0)),
-                Format.mebibytes(task.get("mem").decimal(0))));
+    private String[] cells(PresentLoad.TaskLoad load) {
+        Overview.NodeTask task = load.task();
+        List<String> cells = new ArrayList<>(
+                List.of(task.id(), task.status(), Format.decimal(task.cpus()), Format.mebibytes(task.mem())));
         if (usage) {
-            cells.add(task.get("cpusUsed")
-                    .number()
+            cells.add(load.cpusUsed()
                     .map(used -> Format.decimal(used.doubleValue()))
                     .orElse("-"));
-            cells.add(task.get("memUsed")
-                    .number()
+            cells.add(load.memUsed()
                     .map(used -> Format.mebibytes(used.doubleValue()))
                     .orElse("-"));
         }

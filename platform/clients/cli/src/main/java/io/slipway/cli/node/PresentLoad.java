@@ -1,15 +1,19 @@
 package io.slipway.cli.node;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
 import io.slipway.client.Node;
 import io.slipway.client.NodeUsage;
+import io.slipway.client.Overview;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** What a node and its tasks have used between two measurements. */
 record PresentLoad(NodeUsage before, NodeUsage after) {
@@ -30,38 +34,43 @@ record PresentLoad(NodeUsage before, NodeUsage after) {
         return new PresentLoad(NOTHING, NOTHING);
     }
 
-    /** The busy share of its processors, and its memory in MiB; missing if that is unknown. */
-    Json machine() {
+    /** The load of the whole machine, with memory in MiB. */
+    record MachineLoad(BigDecimal cpuShare, BigDecimal memUsed, BigDecimal mem) implements JsonRecord {}
+
+    /** A task with what it uses, if it was measured. */
+    record TaskLoad(@JsonUnwrapped Overview.NodeTask task, Optional<BigDecimal> cpusUsed, Optional<BigDecimal> memUsed)
+            implements JsonRecord {}
+
+    /** Empty if the node was not measured. */
+    Optional<MachineLoad> machine() {
         return after.memoryBytes() == 0
-                ? Json.MISSING
-                : Json.object()
-                        .with("cpuShare", rounded(after.busySince(before)))
-                        .with("memUsed", rounded(after.memoryUsedBytes() / MIB))
-                        .with("mem", rounded(after.memoryBytes() / MIB));
+                ? Optional.empty()
+                : Optional.of(new MachineLoad(
+                        rounded(after.busySince(before)),
+                        rounded(after.memoryUsedBytes() / MIB),
+                        rounded(after.memoryBytes() / MIB)));
     }
 
     /** The tasks with {@code cpusUsed} and {@code memUsed}, the busiest first. */
-    List<Json> addTo(List<Json> tasks) {
+    List<TaskLoad> addTo(List<Overview.NodeTask> tasks) {
+        BigDecimal unknown = BigDecimal.valueOf(-1);
         return tasks.stream()
                 .map(this::measured)
-                .sorted(Comparator.comparingDouble(
-                                (Json task) -> task.get("cpusUsed").decimal(-1))
-                        .thenComparingDouble(task -> task.get("memUsed").decimal(-1))
+                .sorted(Comparator.comparing((TaskLoad one) -> one.cpusUsed().orElse(unknown))
+                        .thenComparing(one -> one.memUsed().orElse(unknown))
                         .reversed())
                 .toList();
     }
 
-    private Json measured(Json task) {
-        String id = task.get("id").text("");
-        return after.task(id)
-                .map(now -> task.with(
-                                "cpusUsed",
-                                rounded(now.cpusSince(before.task(id).orElse(now))))
-                        .with("memUsed", rounded(now.memoryBytes() / MIB)))
-                .orElse(task);
+    private TaskLoad measured(Overview.NodeTask task) {
+        var used = after.task(task.id());
+        return new TaskLoad(
+                task,
+                used.map(now -> rounded(now.cpusSince(before.task(task.id()).orElse(now)))),
+                used.map(now -> rounded(now.memoryBytes() / MIB)));
     }
 
-    private static Json rounded(double value) {
-        return Json.of(BigDecimal.valueOf(Math.round(value * 1000), 3));
+    private static BigDecimal rounded(double value) {
+        return BigDecimal.valueOf(Math.round(value * 1000), 3);
     }
 }

@@ -3,7 +3,7 @@ package io.slipway.cli.pipeline;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Terminal;
-import io.slipway.client.json.Json;
+import io.slipway.client.Timeseries;
 import java.time.ZoneId;
 import java.util.List;
 
@@ -24,11 +24,11 @@ record Dialog(Context context, boolean typed) {
      *
      * @throws CommandException if nobody types, with the option that answers it
      */
-    String answer(Json question) {
-        String option = question.get("option").text("");
-        List<String> choices = question.get("choices").texts();
+    String answer(Timeseries.Question question) {
+        String option = question.option();
+        List<String> choices = question.choices();
         String proposal = option.equals("zone") ? ZoneId.systemDefault().getId() : "";
-        StringBuilder text = new StringBuilder(question.get("text").text(""));
+        StringBuilder text = new StringBuilder(question.text());
         for (int i = 0; i < Math.min(SHOWN_CHOICES, choices.size()); i++) {
             text.append("\n  ").append(i + 1).append("  ").append(choices.get(i));
         }

@@ -2,9 +2,10 @@ package io.slipway.cli.pipeline;
 
 import io.slipway.cli.terminal.Table;
 import io.slipway.cli.terminal.Terminal;
-import io.slipway.client.json.Json;
+import io.slipway.client.Timeseries;
 import io.slipway.runtime.text.Format;
 import io.slipway.runtime.text.ShellQuote;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -13,71 +14,61 @@ import java.util.stream.Collectors;
 final class FileReport {
     private FileReport() {}
 
-    static void print(Terminal terminal, Json file) {
-        Json result = file.get("result");
-        terminal.line(file.get("name").text("") + ": " + file.get("kind").text("") + ", "
-                + Format.count(result.get("rows").number(0), "row"));
+    static void print(Terminal terminal, Timeseries.Upload file) {
+        Timeseries.Result result = file.result();
+        terminal.line(file.name() + ": " + file.kind() + ", " + Format.count(result.rows(), "row"));
         terminal.line("");
         Table columns = new Table("COLUMN", "USE", "EXAMPLES");
-        for (Json column : file.get("columns").items()) {
-            columns.row(
-                    column.get("name").text(""),
-                    column.get("use").text(""),
-                    String.join(" | ", column.get("examples").texts()));
+        for (Timeseries.Column column : file.columns().orElse(List.of())) {
+            columns.row(column.name(), column.use(), String.join(" | ", column.examples()));
         }
         columns.print(terminal);
         terminal.line("");
-        terminal.line(Format.count(result.get("points").number(0), "point") + " of "
-                + String.join(", ", result.get("metrics").texts()) + ", from "
-                + result.get("start").text("") + " to " + result.get("end").text("") + ". The first ones:");
+        terminal.line(Format.count(result.points(), "point") + " of "
+                + String.join(", ", result.metrics()) + ", from "
+                + result.start() + " to " + result.end() + ". The first ones:");
         Table points = new Table("TIME", "METRIC", "VALUE", "TAGS");
-        for (Json point : result.get("first").items()) {
-            points.row(
-                    point.get("time").text(""),
-                    point.get("metric").text(""),
-                    point.get("value").toString(),
-                    tags(point.get("tags")));
+        for (Timeseries.Point point : result.first()) {
+            points.row(point.time(), point.metric(), point.value().toString(), tags(point.tags()));
         }
         points.print(terminal);
         rejections(terminal, result);
         notes(file).forEach(note -> terminal.line("Note: " + note + "."));
         terminal.line("");
-        terminal.line("Options: " + options(file.get("options")));
+        terminal.line("Options: " + options(file.options()));
     }
 
-    private static void rejections(Terminal terminal, Json result) {
-        long rejected = result.get("rejected").number(0);
+    private static void rejections(Terminal terminal, Timeseries.Result result) {
+        long rejected = result.rejected();
         if (rejected == 0) {
             return;
         }
-        List<Json> shown = result.get("rejections").items();
+        List<Timeseries.Rejection> shown = result.rejections();
         terminal.line("");
         terminal.line(Format.count(rejected, "row") + (rejected == 1 ? " does" : " do")
                 + " not fit and will be left out" + (rejected > shown.size() ? ", such as" : "") + ":");
-        shown.forEach(row -> terminal.line(
-                "  line " + row.get("line").number(0) + ": " + row.get("reason").text("")));
+        shown.forEach(row -> terminal.line("  line " + row.line() + ": " + row.reason()));
     }
 
     /** Remarks about the file and its points. */
-    static List<String> notes(Json file) {
-        List<String> notes = new java.util.ArrayList<>(file.get("remarks").texts());
-        notes.addAll(file.at("result", "warnings").texts());
+    static List<String> notes(Timeseries.Upload file) {
+        List<String> notes = new ArrayList<>(file.remarks().orElse(List.of()));
+        notes.addAll(file.result().warnings());
         return notes;
     }
 
-    private static String tags(Json tags) {
-        return tags.fields().entrySet().stream()
-                .map(tag -> tag.getKey() + "=" + tag.getValue().text(""))
+    private static String tags(Map<String, String> tags) {
+        return tags.entrySet().stream()
+                .map(tag -> tag.getKey() + "=" + tag.getValue())
                 .collect(Collectors.joining(" "));
     }
 
     /** The options that read the file in the same way, for the shell. */
-    private static String options(Json options) {
-        return options.fields().entrySet().stream().map(FileReport::option).collect(Collectors.joining(" "));
+    private static String options(Map<String, String> options) {
+        return options.entrySet().stream().map(FileReport::option).collect(Collectors.joining(" "));
     }
 
-    private static String option(Map.Entry<String, Json> option) {
-        return "--" + option.getKey() + " "
-                + ShellQuote.ifNeeded(option.getValue().text(""));
+    private static String option(Map.Entry<String, String> option) {
+        return "--" + option.getKey() + " " + ShellQuote.ifNeeded(option.getValue());
     }
 }

@@ -3,7 +3,7 @@ package io.slipway.cli.pipeline;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Progress;
-import io.slipway.client.json.Json;
+import io.slipway.client.Timeseries;
 import io.slipway.definitions.DeployException;
 import io.slipway.deploy.watch.Poller;
 import io.slipway.runtime.text.Format;
@@ -50,10 +50,9 @@ final class FileSession implements AutoCloseable {
                 Progress progress = context.terminal().progress()) {
             long size = Math.max(1, Files.size(file));
             byte[] part = in.readNBytes(PART_BYTES);
-            Json created = service.send(
-                    "POST", FILES, Map.of("name", file.getFileName().toString()), part);
-            var session = new FileSession(
-                    context, service, FILES + "/" + created.get("id").text(""));
+            Timeseries.Upload created = service.send(
+                    "POST", FILES, Map.of("name", file.getFileName().toString()), part, Timeseries.Upload.class);
+            var session = new FileSession(context, service, FILES + "/" + created.id());
             long sent = part.length;
             for (part = in.readNBytes(PART_BYTES); part.length > 0; part = in.readNBytes(PART_BYTES)) {
                 progress.show("uploading: " + 100 * sent / size + " %");
@@ -73,55 +72,56 @@ final class FileSession implements AutoCloseable {
      * @return what the pipeline understood
      * @throws CommandException if the file cannot be used
      */
-    Json check(Map<String, String> options, Dialog dialog) {
+    Timeseries.Upload check(Map<String, String> options, Dialog dialog) {
         while (true) {
-            Json file = run("check", options);
-            boolean asking = file.get("state").text("").equals("asking");
+            Timeseries.Upload file = run("check", options);
+            boolean asking = file.state().equals("asking");
             // A pipeline of 0.4.0 lists apart the questions for which it would guess.
-            List<Json> open = file.get(asking ? "questions" : "assumptions").items();
+            List<Timeseries.Question> open = asking ? file.questions() : file.assumptions();
             if (open.isEmpty()) {
                 return file;
             }
-            Json question = open.get(0);
-            options.put(question.get("option").text(""), dialog.answer(question));
+            Timeseries.Question question = open.get(0);
+            options.put(question.option(), dialog.answer(question));
         }
     }
 
     /** Stores the points of the file. */
-    Json load(Map<String, String> options) {
+    Timeseries.Upload load(Map<String, String> options) {
         return run("load", options);
     }
 
     /** Deletes the points of the file. */
-    Json unload(Map<String, String> options) {
+    Timeseries.Upload unload(Map<String, String> options) {
         return run("unload", options);
     }
 
-    private Json run(String work, Map<String, String> options) {
-        service.send("POST", path + "/" + work, new LinkedHashMap<>(options), EMPTY);
-        Json[] last = {Json.MISSING};
+    private Timeseries.Upload run(String work, Map<String, String> options) {
+        Timeseries.Upload[] last = {
+            service.send("POST", path + "/" + work, new LinkedHashMap<>(options), EMPTY, Timeseries.Upload.class)
+        };
         new Poller(context)
                 .until(
                         "the pipeline to " + work + " the file",
                         LIMIT,
                         () -> {
-                            last[0] = service.send("GET", path, Map.of(), EMPTY);
-                            String state = last[0].get("state").text("");
+                            last[0] = service.send("GET", path, Map.of(), EMPTY, Timeseries.Upload.class);
+                            String state = last[0].state();
                             boolean busy =
                                     state.equals("checking") || state.equals("loading") || state.equals("unloading");
                             return busy ? Poller.Status.pending(progress(state, last[0])) : Poller.Status.done("");
                         },
-                        () -> "Its last state was " + last[0].get("state"));
-        if (last[0].get("state").text("").equals("failed")) {
-            throw new CommandException(String.join("\n", last[0].get("errors").texts()));
+                        () -> "Its last state was " + last[0].state());
+        if (last[0].state().equals("failed")) {
+            throw new CommandException(String.join("\n", last[0].errors()));
         }
         return last[0];
     }
 
-    private static String progress(String state, Json file) {
-        long bytes = Math.max(1, file.get("bytes").number(1));
-        return state + ": " + 100 * file.get("bytesRead").number(0) / bytes + " %, "
-                + Format.count(file.at("result", "points").number(0), "point");
+    private static String progress(String state, Timeseries.Upload file) {
+        long bytes = Math.max(1, file.bytes());
+        return state + ": " + 100 * file.bytesRead() / bytes + " %, "
+                + Format.count(file.result().points(), "point");
     }
 
     @Override

@@ -3,10 +3,11 @@ package io.slipway.cli.pipeline;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Timeseries;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,30 +56,27 @@ public final class PipelineLayout extends ApiCommand {
         if (identity != null && seriesTags == null) {
             throw CommandException.usage("--identity needs --series-tags: a layout is set as a whole.");
         }
-        Json layout = QueryService.find(context(), client(), url(), service)
+        Timeseries.Layout layout = QueryService.find(context(), client(), url(), service)
                 .send(
                         seriesTags == null ? "GET" : "PUT",
                         "/api/v1/layout",
                         Map.of("metric", metric),
-                        seriesTags == null ? new byte[0] : body(seriesTags));
+                        seriesTags == null ? new byte[0] : body(seriesTags),
+                        Timeseries.Layout.class);
         if (json()) {
-            terminal().json(layout);
+            terminal().json(layout.json());
             return;
         }
-        List<String> tags = layout.get("seriesTags").texts();
+        List<String> tags = layout.seriesTags();
         terminal().line("Series tags: " + (tags.isEmpty() ? "all" : String.join(", ", tags)));
-        terminal().line("Identity: " + layout.get("identity").text("none"));
+        terminal().line("Identity: " + layout.identity().orElse("none"));
     }
 
     private byte[] body(String tags) {
-        return Json.object()
-                .with(
-                        "seriesTags",
-                        Json.texts(
-                                tags.equals("all")
-                                        ? List.of()
-                                        : List.of(tags.strip().split(" *, *", -1))))
-                .with("identity", identity == null ? Json.NULL : Json.of(identity))
+        List<String> names =
+                tags.equals("all") ? List.of() : List.of(tags.strip().split(" *, *", -1));
+        return new Timeseries.Layout(names, Optional.ofNullable(identity))
+                .json()
                 .toString()
                 .getBytes(StandardCharsets.UTF_8);
     }

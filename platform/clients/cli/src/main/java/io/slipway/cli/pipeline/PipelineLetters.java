@@ -5,6 +5,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Timeseries;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import java.time.Instant;
@@ -45,8 +46,13 @@ final class PipelineLetters {
                     + (service.matches("/?timeseries") ? "" : " --service " + service) + "'";
         }
 
-        static Json open(QueryService sink, int last) {
-            return sink.send("GET", "/dead-letters/open", Map.of("last", Integer.toString(last)), new byte[0]);
+        static Timeseries.OpenLetters open(QueryService sink, int last) {
+            return sink.send(
+                    "GET",
+                    "/dead-letters/open",
+                    Map.of("last", Integer.toString(last)),
+                    new byte[0],
+                    Timeseries.OpenLetters.class);
         }
     }
 
@@ -79,22 +85,21 @@ final class PipelineLetters {
             if (limit < 1 || limit > MAX_LIMIT) {
                 throw CommandException.usage("--limit is " + limit + ", expected 1 to " + MAX_LIMIT + ".");
             }
-            Json found = open(sink(), limit);
-            long open = found.get("open").number(0);
+            Timeseries.OpenLetters found = open(sink(), limit);
+            long open = found.open();
             if (json()) {
-                terminal().json(found);
+                terminal().json(found.json());
             } else if (open == 0) {
                 terminal().line("There are no open dead letters.");
             } else {
                 Table table = new Table("TIME", "ORIGIN", "REASON");
-                for (Json letter : found.get("deadLetters").items()) {
+                for (Timeseries.Letter letter : found.deadLetters()) {
                     table.row(
-                                    Instant.ofEpochSecond(
-                                                    letter.get("timestamp").number(0) / 1000)
+                                    Instant.ofEpochSecond(letter.timestamp() / 1000)
                                             .toString(),
-                                    line(letter.get("origin")),
-                                    line(letter.get("reason")))
-                            .detail(line(letter.get("text")));
+                                    line(letter.origin()),
+                                    line(letter.reason()))
+                            .detail(line(letter.text()));
                 }
                 table.print(terminal());
                 terminal()
@@ -105,8 +110,8 @@ final class PipelineLetters {
         }
 
         /** A message can have any bytes, also those that control a terminal. */
-        private static String line(Json text) {
-            String plain = text.text("").replaceAll("\\p{Cc}", " ");
+        private static String line(String text) {
+            String plain = text.replaceAll("\\p{Cc}", " ");
             return plain.length() > MAX_LINE ? plain.substring(0, MAX_LINE) + "..." : plain;
         }
     }
@@ -136,24 +141,25 @@ final class PipelineLetters {
         @Override
         protected void run() {
             QueryService sink = sink();
-            Json found = open(sink, 1);
-            long left = found.get("open").number(0);
+            Timeseries.OpenLetters found = open(sink, 1);
+            long left = found.open();
             if (overwrite && left > 0) {
                 consent.require(
                         context(),
                         () -> "Replace stored values, even later corrections, with those of the dead letters?",
                         "nothing was replayed");
             }
-            var query = Map.of("until", found.get("until").text(""), "overwrite", Boolean.toString(overwrite));
+            var query = Map.of("until", found.until(), "overwrite", Boolean.toString(overwrite));
             long stored = 0;
             long failed = 0;
             long conflicts = 0;
             while (left > 0) {
-                Json part = sink.send("POST", "/dead-letters/replay", query, new byte[0]);
-                stored += part.get("stored").number(0);
-                failed += part.get("failed").number(0);
-                conflicts += part.get("conflicts").number(0);
-                left = part.get("left").number(0);
+                Timeseries.Replayed part =
+                        sink.send("POST", "/dead-letters/replay", query, new byte[0], Timeseries.Replayed.class);
+                stored += part.stored();
+                failed += part.failed();
+                conflicts += part.conflicts();
+                left = part.left();
                 if (left > 0 && !json()) {
                     terminal().note(Format.count(left, LETTER) + " left");
                 }
@@ -197,22 +203,22 @@ final class PipelineLetters {
         @Override
         protected void run() {
             QueryService sink = sink();
-            Json found = open(sink, 1);
-            long open = found.get("open").number(0);
+            Timeseries.OpenLetters found = open(sink, 1);
+            long open = found.open();
             if (open > 0) {
                 consent.require(
                         context(), () -> "Give up " + Format.count(open, LETTER) + "?", "nothing was dismissed");
             }
-            Json done = sink.send(
+            Timeseries.Dismissed done = sink.send(
                     "POST",
                     "/dead-letters/dismiss",
-                    Map.of("until", found.get("until").text("")),
-                    new byte[0]);
+                    Map.of("until", found.until()),
+                    new byte[0],
+                    Timeseries.Dismissed.class);
             if (json()) {
-                terminal().json(done);
+                terminal().json(done.json());
             } else {
-                terminal()
-                        .line("Dismissed " + Format.count(done.get("dismissed").number(0), LETTER) + ".");
+                terminal().line("Dismissed " + Format.count(done.dismissed(), LETTER) + ".");
             }
         }
     }

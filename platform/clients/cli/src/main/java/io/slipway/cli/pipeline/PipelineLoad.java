@@ -2,7 +2,7 @@ package io.slipway.cli.pipeline;
 
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Timeseries;
 import io.slipway.runtime.text.Format;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -35,25 +35,25 @@ public final class PipelineLoad extends FileCommand {
     @Override
     void run(QueryService query, FileSession session, MappingOptions mapping) {
         Map<String, String> given = mapping.given();
-        Json checked = session.check(given, Dialog.of(context()));
+        Timeseries.Upload checked = session.check(given, Dialog.of(context()));
         if (!json()) {
             FileReport.print(terminal(), checked);
         }
         if (!dryRun) {
-            long points = checked.at("result", "points").number(0);
+            long points = checked.result().points();
             consent.require(context(), () -> "Store " + Format.count(points, "point") + "?", "nothing was stored");
             checked = session.load(given);
         }
         print(query, checked);
     }
 
-    private void print(QueryService query, Json file) {
+    private void print(QueryService query, Timeseries.Upload file) {
         if (json()) {
-            terminal().json(file);
+            terminal().json(file.json());
         } else if (!dryRun) {
             terminal().line("");
             terminal()
-                    .line("Stored " + Format.count(file.at("result", "points").number(0), "point") + ". The page is at "
+                    .line("Stored " + Format.count(file.result().points(), "point") + ". The page is at "
                             + (terminal().live() ? context().link(query.url() + "/") : query.url() + "/"));
         }
     }

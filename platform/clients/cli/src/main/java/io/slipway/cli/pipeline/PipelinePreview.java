@@ -1,7 +1,7 @@
 package io.slipway.cli.pipeline;
 
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Timeseries;
 import picocli.CommandLine.Command;
 
 /** {@code slipway pipeline preview}. */
@@ -22,9 +22,9 @@ public final class PipelinePreview extends FileCommand {
 
     @Override
     void run(QueryService query, FileSession session, MappingOptions mapping) {
-        Json checked = session.check(mapping.given(), Dialog.of(context()));
+        Timeseries.Upload checked = session.check(mapping.given(), Dialog.of(context()));
         if (json()) {
-            terminal().json(checked);
+            terminal().json(checked.json());
         } else {
             FileReport.print(terminal(), checked);
         }

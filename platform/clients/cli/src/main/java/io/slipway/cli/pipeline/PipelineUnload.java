@@ -2,7 +2,7 @@ package io.slipway.cli.pipeline;
 
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.json.Json;
+import io.slipway.client.Timeseries;
 import io.slipway.runtime.text.Format;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -26,19 +26,19 @@ public final class PipelineUnload extends FileCommand {
     @Override
     void run(QueryService query, FileSession session, MappingOptions mapping) {
         Map<String, String> given = mapping.given();
-        Json checked = session.check(given, Dialog.of(context()));
+        Timeseries.Upload checked = session.check(given, Dialog.of(context()));
         if (!json()) {
             FileReport.print(terminal(), checked);
         }
-        String points = Format.count(checked.at("result", "points").number(0), "point");
+        String points = Format.count(checked.result().points(), "point");
         query.store().ifPresent(guard()::deletingFrom);
         consent.require(context(), () -> "Delete " + points + "?", "nothing was deleted");
-        Json unloaded = session.unload(given);
+        Timeseries.Upload unloaded = session.unload(given);
         if (json()) {
-            terminal().json(unloaded);
+            terminal().json(unloaded.json());
         } else {
             terminal()
-                    .line("Deleted " + Format.number(unloaded.get("deleted").number(0)) + " of the file's " + points
+                    .line("Deleted " + Format.number(unloaded.deleted().orElseThrow()) + " of the file's " + points
                             + ".");
         }
     }

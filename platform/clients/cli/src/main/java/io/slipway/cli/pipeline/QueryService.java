@@ -102,6 +102,16 @@ record QueryService(String url, HttpTransport transport, String prefix, Optional
         throw failure(response.status(), response.body());
     }
 
+    /** Sends a request, and returns the response as a record. */
+    <T extends Record> T send(String method, String path, Map<String, String> query, byte[] body, Class<T> type) {
+        try {
+            return send(method, path, query, body).as(type);
+        } catch (JsonException e) {
+            throw new CommandException(
+                    "cannot read the response of the pipeline at " + url + ": " + e.getMessage() + ".");
+        }
+    }
+
     /** The error in a response. */
     static CommandException failure(int status, byte[] body) {
         List<String> errors;

@@ -2,8 +2,8 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.ServicePlan;
 import io.slipway.client.StatefulService;
-import io.slipway.client.json.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,11 +27,11 @@ final class PlanChanges {
             this.command = command;
         }
 
-        String step(Json present) {
+        String step(ServicePlan present) {
             return "";
         }
 
-        String phase(Json present) {
+        String phase(ServicePlan present) {
             return phase;
         }
 
@@ -42,7 +42,7 @@ final class PlanChanges {
 
         @Override
         final void run(StatefulService service) {
-            Json present = service.plan(plan);
+            ServicePlan present = service.plan(plan);
             service.change(plan, command, phase(present), step(present));
             print(plan, service.plan(plan));
         }
@@ -61,24 +61,24 @@ final class PlanChanges {
         }
 
         @Override
-        String step(Json present) {
+        String step(ServicePlan present) {
             return step.isEmpty() ? find(present, false) : step;
         }
 
         @Override
-        String phase(Json present) {
+        String phase(ServicePlan present) {
             String named = super.phase(present);
             return named.isEmpty() ? find(present, true) : named;
         }
 
-        private String find(Json plan, boolean wantsPhase) {
-            for (Json phase : plan.get("phases").items()) {
-                for (Json each : phase.get("steps").items()) {
+        private String find(ServicePlan plan, boolean wantsPhase) {
+            for (ServicePlan.Phase phase : plan.phases()) {
+                for (ServicePlan.Step each : phase.steps()) {
                     boolean fits = step.isEmpty()
-                            ? each.get("status").text("").equals("ERROR")
-                            : each.get("name").text("").equals(step);
+                            ? each.status() == ServicePlan.Status.ERROR
+                            : each.name().equals(step);
                     if (fits) {
-                        return (wantsPhase ? phase : each).get("id").text("");
+                        return wantsPhase ? phase.id() : each.id();
                     }
                 }
             }

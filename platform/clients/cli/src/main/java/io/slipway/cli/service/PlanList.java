@@ -2,6 +2,7 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.ServicePlan;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
@@ -29,13 +30,14 @@ final class PlanList extends PartCall {
         }
         Table table = new Table("PLAN", "STATUS", "STARTED");
         for (String name : names) {
-            Json plan = service.plan(name);
-            String started = plan.get("startedAt").text("");
-            boolean never = started.isEmpty() && !name.equals("deploy");
+            ServicePlan plan = service.plan(name);
+            boolean never = plan.startedAt().isEmpty() && !name.equals("deploy");
             table.row(
                     name,
-                    never ? "not started" : plan.get("status").text(""),
-                    started.isEmpty() ? "" : Format.since(started, now()) + " ago");
+                    never ? "not started" : plan.status().name(),
+                    plan.startedAt()
+                            .map(started -> Format.since(started.toString(), now()) + " ago")
+                            .orElse(""));
         }
         table.print(terminal());
     }

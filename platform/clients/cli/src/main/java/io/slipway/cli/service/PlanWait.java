@@ -3,8 +3,8 @@ package io.slipway.cli.service;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.ServicePlan;
 import io.slipway.client.StatefulService;
-import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.Poller;
 import java.time.Duration;
 import picocli.CommandLine.Option;
@@ -24,7 +24,7 @@ final class PlanWait {
     private Duration timeout = Duration.ofMinutes(60);
 
     /** Waits if the user wants it, and returns the plan. */
-    Json finish(Context context, StatefulService service, String name, String plan) {
+    ServicePlan finish(Context context, StatefulService service, String name, String plan) {
         if (!wait) {
             return service.plan(plan);
         }
@@ -34,15 +34,14 @@ final class PlanWait {
                         "the plan '" + plan + "' of " + name,
                         timeout,
                         () -> {
-                            Json now = service.plan(plan);
-                            return switch (now.get("status").text("")) {
-                                case "COMPLETE" -> Poller.Status.done("complete");
-                                case "ERROR" ->
+                            ServicePlan now = service.plan(plan);
+                            return switch (now.status()) {
+                                case COMPLETE -> Poller.Status.done("complete");
+                                case ERROR ->
                                     throw new CommandException("the plan '" + plan + "' has failed: "
-                                            + String.join(
-                                                    "; ", now.get("errors").texts()) + ".\nRepeat the step with"
+                                            + String.join("; ", now.errors()) + ".\nRepeat the step with"
                                             + " 'slipway service " + name + " plan retry " + plan + "'");
-                                case "WAITING" ->
+                                case WAITING ->
                                     throw new CommandException("the plan '" + plan
                                             + "' waits for your confirmation: see '" + show
                                             + "', then 'slipway service "

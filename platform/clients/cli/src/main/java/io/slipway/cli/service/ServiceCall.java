@@ -4,8 +4,8 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
+import io.slipway.client.ServicePlan;
 import io.slipway.client.StatefulService;
-import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.ShortPlan;
 import java.time.Duration;
 import java.util.Map;
@@ -61,24 +61,23 @@ abstract class ServiceCall extends ApiCommand {
      * @throws CommandException if the plan fails
      */
     final void change(StatefulService service, String plan, Map<String, String> parameters, String subject) {
-        Json ended = new ShortPlan(context(), service, name()).run(plan, parameters, subject, CHANGE_LIMIT);
+        ServicePlan ended = new ShortPlan(context(), service, name()).run(plan, parameters, subject, CHANGE_LIMIT);
         if (json()) {
-            terminal().json(ended);
+            terminal().json(ended.json());
         } else {
-            String result = ended.get("phases").items().stream()
-                    .flatMap(phase -> phase.get("steps").items().stream())
-                    .map(step -> step.get("reason").text(""))
+            String result = ended.steps().stream()
+                    .map(ServicePlan.Step::reason)
                     .findFirst()
                     .orElse("");
             terminal().line(name() + ": " + result + ".");
         }
     }
 
-    final void print(String plan, Json json) {
+    final void print(String name, ServicePlan plan) {
         if (json()) {
-            terminal().json(json);
+            terminal().json(plan.json());
         } else {
-            PlanTree.lines(plan, json, now()).forEach(terminal()::line);
+            PlanTree.lines(name, plan, now()).forEach(terminal()::line);
         }
     }
 }

@@ -2,6 +2,8 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.ServicePlan;
+import io.slipway.client.ServiceReports;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
 import java.util.List;
@@ -21,24 +23,24 @@ final class ServiceDebug extends NodeCall {
 
     @Override
     void run(StatefulService service) {
-        Json health = service.health();
-        Json offers = service.offers();
+        ServiceReports.Health health = service.health();
+        ServiceReports.Offers offers = service.offers();
         if (json()) {
-            terminal().json(Json.object().with("health", health).with("offers", offers));
+            terminal().json(Json.object().with("health", health.json()).with("offers", offers.json()));
             return;
         }
-        List<String> reasons = health.get("reasons").texts();
+        List<String> reasons = health.reasons();
         terminal().line(name() + ": " + (reasons.isEmpty() ? "all nodes run, and no plan waits." : "needs attention."));
         reasons.forEach(reason -> terminal().line("  " + reason));
-        List<Json> blockers = offers.get("blockedBy").items();
+        List<ServicePlan.Blocker> blockers = offers.blockedBy();
         if (!blockers.isEmpty()) {
             terminal().line("");
             Table table = new Table("AGENT", "LACKS", "WANTED", "HAS");
             blockers.forEach(blocker -> table.row(
-                    blocker.get("agent").text(""),
-                    blocker.get("what").text(""),
-                    blocker.get("want").text(""),
-                    blocker.get("have").text("")));
+                    blocker.agent().orElse(""),
+                    blocker.what(),
+                    blocker.want().orElse(""),
+                    blocker.have().orElse("")));
             table.print(terminal());
         }
     }

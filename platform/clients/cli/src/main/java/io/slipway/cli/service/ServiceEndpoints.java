@@ -2,9 +2,12 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.ServiceReports;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -31,26 +34,25 @@ final class ServiceEndpoints extends NodeCall {
     @Override
     void run(StatefulService service) {
         List<String> names = endpoint.isEmpty() ? service.endpoints() : List.of(endpoint);
-        Json all = Json.object();
-        for (String name : names) {
-            all = all.with(name, service.endpoint(name));
-        }
+        Map<String, ServiceReports.Endpoint> all = new LinkedHashMap<>();
+        names.forEach(name -> all.put(name, service.endpoint(name)));
         if (json()) {
-            terminal().json(endpoint.isEmpty() ? all : all.get(endpoint));
+            Map<String, Json> each = new LinkedHashMap<>();
+            all.forEach((name, found) -> each.put(name, found.json()));
+            Json whole = Json.object(each);
+            terminal().json(endpoint.isEmpty() ? whole : whole.get(endpoint));
             return;
         }
         if (!endpoint.isEmpty()) {
-            terminal().line(addresses(all.get(endpoint)));
+            all.values().forEach(found -> terminal().line(addresses(found)));
             return;
         }
         Table table = new Table("ENDPOINT", "ADDRESSES", "FIXED NAME");
-        all.fields()
-                .forEach((name, json) -> table.row(
-                        name, addresses(json), String.join(",", json.get("vips").texts())));
+        all.forEach((name, found) -> table.row(name, addresses(found), String.join(",", found.vips())));
         table.print(terminal());
     }
 
-    private static String addresses(Json endpoint) {
-        return String.join(",", endpoint.get("address").texts());
+    private static String addresses(ServiceReports.Endpoint endpoint) {
+        return String.join(",", endpoint.address());
     }
 }

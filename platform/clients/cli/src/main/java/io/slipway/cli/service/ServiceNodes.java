@@ -4,8 +4,9 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.ClientException;
+import io.slipway.client.ServiceReports;
 import io.slipway.client.StatefulService;
-import io.slipway.client.json.Json;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
@@ -23,46 +24,36 @@ final class ServiceNodes extends NodeCall {
 
     @Override
     void run(StatefulService service) {
-        Json pods = service.pods();
+        ServiceReports.Nodes pods = service.pods();
         if (json()) {
-            terminal().json(pods);
+            terminal().json(pods.json());
             return;
         }
         Table table = new Table("NODE", "STATUS", "HEALTHY", "HOST");
-        for (Json pod : pods.get("pods").items()) {
-            for (Json node : pod.get("instances").items()) {
-                for (Json task : node.get("tasks").items()) {
-                    String healthy = task.get("healthy")
-                            .flag()
-                            .map(yes -> yes ? "yes" : "no")
-                            .orElse("");
-                    table.row(
-                            node.get("name").text(""),
-                            task.get("status").text(""),
-                            State.of(!healthy.equals("no"), healthy),
-                            task.get("host").text(""));
-                }
+        for (ServiceReports.NodeStatus node : pods.all()) {
+            for (ServiceReports.TaskStatus task : node.tasks()) {
+                String healthy = task.healthy().map(yes -> yes ? "yes" : "no").orElse("");
+                table.row(node.name(), task.status(), State.of(!healthy.equals("no"), healthy), task.host());
             }
         }
         table.print(terminal());
-        for (Json pod : pods.get("pods").items()) {
-            for (Json node : pod.get("instances").items()) {
-                node.get("tasks").items().stream()
-                        .flatMap(task -> task.get("reason").text().stream())
-                        .forEach(reason -> terminal().note(node.get("name").text("") + ": " + reason + "."));
-            }
+        for (ServiceReports.NodeStatus node : pods.all()) {
+            node.tasks().stream()
+                    .filter(task -> !task.reason().isEmpty())
+                    .forEach(task -> terminal().note(node.name() + ": " + task.reason() + "."));
         }
-        Json report = warnings(service);
-        report.get("warnings").texts().forEach(warning -> terminal().note("Warning: " + warning + "."));
-        report.get("notes").texts().forEach(note -> terminal().note("Note: " + note + "."));
+        ServiceReports.Warnings report = warnings(service);
+        report.warnings().forEach(warning -> terminal().note("Warning: " + warning + "."));
+        report.notes().orElse(List.of()).forEach(note -> terminal().note("Note: " + note + "."));
     }
 
     /** What the service itself reports, such as a volume that is nearly full. */
-    private static Json warnings(StatefulService service) {
+    private static ServiceReports.Warnings warnings(StatefulService service) {
         try {
-            return service.report("warnings", Map.of());
+            return service.report("warnings", Map.of(), ServiceReports.Warnings.class);
         } catch (ClientException e) {
-            return Json.MISSING; // most services have no such report, and without a healthy node the table says enough
+            // Most services have no such report, and without a healthy node the table says enough.
+            return ServiceReports.Warnings.of(List.of());
         }
     }
 }

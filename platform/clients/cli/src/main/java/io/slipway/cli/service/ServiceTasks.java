@@ -2,8 +2,8 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.ServiceReports;
 import io.slipway.client.StatefulService;
-import io.slipway.client.json.Json;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
@@ -20,25 +20,21 @@ final class ServiceTasks extends NodeCall {
 
     @Override
     void run(StatefulService service) {
-        Json pods = service.pods();
+        ServiceReports.Nodes pods = service.pods();
         if (json()) {
-            terminal().json(pods);
+            terminal().json(pods.json());
             return;
         }
         Table table = new Table("TASK", "NODE", "STATUS", "PORTS");
-        for (Json pod : pods.get("pods").items()) {
-            for (Json node : pod.get("instances").items()) {
-                for (Json task : node.get("tasks").items()) {
-                    table.row(
-                            task.get("id").text(""),
-                            node.get("name").text(""),
-                            task.get("status").text(""),
-                            task.get("ports").fields().entrySet().stream()
-                                    .map(port -> port.getKey() + " "
-                                            + task.get("host").text("") + ":"
-                                            + port.getValue().number(0))
-                                    .collect(Collectors.joining(", ")));
-                }
+        for (ServiceReports.NodeStatus node : pods.all()) {
+            for (ServiceReports.TaskStatus task : node.tasks()) {
+                table.row(
+                        task.id(),
+                        node.name(),
+                        task.status(),
+                        task.ports().entrySet().stream()
+                                .map(port -> port.getKey() + " " + task.host() + ":" + port.getValue())
+                                .collect(Collectors.joining(", ")));
             }
         }
         table.print(terminal());

@@ -2,6 +2,7 @@ package io.slipway.cli.service;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.ServiceReports.ClientSettings;
 import io.slipway.client.StatefulService;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.ShellQuote;
@@ -40,11 +41,11 @@ final class UserConfig extends UserCall {
 
     @Override
     void run(StatefulService service) {
-        Json client = service.report("client", Map.of("user", checked(user)));
-        String path = secret.isEmpty() ? client.get("secret").text(secret(user)) : secret;
-        String protocol = client.get("protocol").text("");
-        Json variables = client.get("variables");
-        if (!variables.isObject() && !protocol.startsWith("SASL_")) {
+        ClientSettings client = service.report("client", Map.of("user", checked(user)), ClientSettings.class);
+        String path = secret.isEmpty() ? client.secret().orElse(secret(user)) : secret;
+        String protocol = client.protocol().orElse("");
+        Map<String, String> variables = new LinkedHashMap<>(client.variables());
+        if (variables.isEmpty() && !protocol.startsWith("SASL_")) {
             throw new CommandException(
                     name() + " has no users: clients only need its addresses, which 'slipway service " + name()
                             + " endpoints broker' prints");
@@ -53,49 +54,49 @@ final class UserConfig extends UserCall {
                 .find(path)
                 .orElseThrow(() -> new CommandException(
                         "there is no secret '" + path + "'; name the one with the password with --secret"));
-        if (variables.isObject()) {
-            printVariables(variables.with("PGPASSWORD", password.replaceFirst("[\r\n]+\\z", "")));
+        if (!variables.isEmpty()) {
+            variables.put("PGPASSWORD", password.replaceFirst("[\r\n]+\\z", ""));
+            printVariables(variables);
         } else {
             printProperties(service, client, password);
         }
     }
 
-    private void printVariables(Json variables) {
+    private void printVariables(Map<String, String> variables) {
         if (json()) {
-            terminal().json(variables);
+            printJson(variables);
         } else {
-            variables
-                    .fields()
-                    .forEach((name, value) -> terminal().line("export " + quoted(name + "=" + value.text(""))));
+            variables.forEach((name, value) -> terminal().line("export " + quoted(name + "=" + value)));
         }
+    }
+
+    private void printJson(Map<String, String> texts) {
+        Map<String, Json> fields = new LinkedHashMap<>();
+        texts.forEach((name, value) -> fields.put(name, Json.of(value)));
+        terminal().json(Json.object(fields));
     }
 
     private static String quoted(String word) {
         return word.matches("[\\w=.-]+") ? word : ShellQuote.always(word);
     }
 
-    private void printProperties(StatefulService service, Json client, String password) {
+    private void printProperties(StatefulService service, ClientSettings client, String password) {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put(
-                "bootstrap.servers",
-                String.join(",", service.endpoint("broker").get("address").texts()));
-        settings.put("security.protocol", client.get("protocol").text(""));
+                "bootstrap.servers", String.join(",", service.endpoint("broker").address()));
+        settings.put("security.protocol", client.protocol().orElse(""));
         settings.put("sasl.mechanism", "SCRAM-SHA-512");
         settings.put(
                 "sasl.jaas.config",
                 "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + checked(user)
                         + "\" password=\"" + password.replace("\\", "\\\\").replace("\"", "\\\"") + "\";");
-        String authorities = client.get("authorities").text("");
+        String authorities = client.authorities().orElse("");
         if (!authorities.isEmpty()) {
             settings.put("ssl.truststore.type", "PEM");
             settings.put("ssl.truststore.certificates", authorities);
         }
         if (json()) {
-            Json all = Json.object();
-            for (Map.Entry<String, String> setting : settings.entrySet()) {
-                all = all.with(setting.getKey(), setting.getValue());
-            }
-            terminal().json(all);
+            printJson(settings);
         } else {
             settings.forEach((name, value) -> terminal().line(name + "=" + escaped(value)));
         }

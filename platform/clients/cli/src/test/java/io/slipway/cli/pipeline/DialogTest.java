@@ -4,20 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Terminal;
-import io.slipway.client.json.Json;
+import io.slipway.client.Timeseries;
 import io.slipway.runtime.time.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DialogTest {
-    private static final Json FORMAT =
-            Json.parse("{\"option\":\"time-format\",\"text\":\"which one?\",\"choices\":[\"M/d/yyyy\",\"d/M/yyyy\"]}");
-    private static final Json ZONE = Json.parse("{\"option\":\"zone\",\"text\":\"where?\",\"choices\":[]}");
+    private static final Timeseries.Question FORMAT =
+            new Timeseries.Question("time-format", "which one?", List.of("M/d/yyyy", "d/M/yyyy"));
+    private static final Timeseries.Question ZONE = new Timeseries.Question("zone", "where?", List.of());
 
     private final StringWriter err = new StringWriter();
 

@@ -1,9 +1,9 @@
 package io.slipway.deploy.watch;
 
 import io.slipway.client.ClientException;
+import io.slipway.client.Packages;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Volumes.Volume;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.text.Format;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public record DataGuard(SlipwayClient client, Instant now, Consumer<String> note
      * @return whether a package there has data in other services, which a wipe of the path leaves
      */
     public boolean removing(String path, boolean wipe) {
-        List<String> elsewhere = usersAndData(path, false).get("elsewhere").texts();
+        List<String> elsewhere = usersAndData(path, false).elsewhere();
         lines(
                 "These packages have data in other services, which only 'slipway package uninstall --wipe' deletes:",
                 wipe ? elsewhere : List.of());
@@ -44,24 +44,23 @@ public record DataGuard(SlipwayClient client, Instant now, Consumer<String> note
      * The same for a package, with what a wipe does in other services. Returns whether it deletes something there.
      */
     public boolean uninstalling(String id, boolean wipe) {
-        Json plan = usersAndData(id, wipe);
-        lines("This deletes in other services:", plan.get("deletes").texts());
-        lines("These stay:", plan.get("keeps").texts());
-        return !plan.get("deletes").texts().isEmpty();
+        Packages.RemovalPlan plan = usersAndData(id, wipe);
+        lines("This deletes in other services:", plan.deletes());
+        lines("These stay:", plan.keeps());
+        return !plan.deletes().isEmpty();
     }
 
-    private Json usersAndData(String path, boolean wipe) {
+    private Packages.RemovalPlan usersAndData(String path, boolean wipe) {
         try {
-            Json plan = client.packages().planRemoval(path, wipe);
-            lines(
-                    "These use " + path + ", and fail without it:",
-                    plan.get("usedBy").texts());
+            Packages.RemovalPlan plan = client.packages().planRemoval(path, wipe);
+            lines("These use " + path + ", and fail without it:", plan.usedBy());
             return plan;
         } catch (ClientException e) {
             if (e.status() != 403 && e.status() != 404) {
                 throw e;
             }
-            return Json.MISSING; // the masters of the last release, which delete nothing in other services
+            // The masters of the last release delete nothing in other services.
+            return new Packages.RemovalPlan(List.of(), List.of(), List.of(), List.of());
         }
     }
 

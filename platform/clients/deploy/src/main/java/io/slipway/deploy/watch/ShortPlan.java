@@ -1,7 +1,7 @@
 package io.slipway.deploy.watch;
 
+import io.slipway.client.ServicePlan;
 import io.slipway.client.StatefulService;
-import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.deploy.Caller;
 import java.time.Duration;
@@ -19,19 +19,19 @@ public record ShortPlan(Caller caller, StatefulService service, String name) {
      * @param subject what it changes, for messages
      * @throws DeployException if it fails, or takes longer
      */
-    public Json run(String plan, Map<String, String> parameters, String subject, Duration limit) {
+    public ServicePlan run(String plan, Map<String, String> parameters, String subject, Duration limit) {
         service.start(plan, parameters);
         new Poller(caller)
                 .until(
                         subject,
                         limit,
-                        () -> service.plan(plan).get("status").text("").matches("COMPLETE|ERROR")
+                        () -> service.plan(plan).status().isFinal()
                                 ? Poller.Status.done("")
                                 : Poller.Status.pending("changing " + subject),
                         () -> "It continues; see 'slipway service " + name + " plan show " + plan + "'");
-        Json ended = service.plan(plan);
-        if (ended.get("status").text("").equals("ERROR")) {
-            throw new DeployException(String.join("; ", ended.get("errors").texts()) + ".");
+        ServicePlan ended = service.plan(plan);
+        if (ended.status() == ServicePlan.Status.ERROR) {
+            throw new DeployException(String.join("; ", ended.errors()) + ".");
         }
         return ended;
     }

@@ -2,19 +2,17 @@ package io.slipway.deploy.watch;
 
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
+import io.slipway.client.ServicePlan;
 import io.slipway.client.SlipwayClient;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.text.EscapedText;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** What the plan waits for that restarts the nodes of a changed service. */
 final class UpdatePlan {
     private static final String LABEL = "SLIPWAY_SERVICE_PLANS";
     private static final String PLAN = "update";
-    private static final Set<String> RUNNING = Set.of("STARTING", "STARTED", "IN_PROGRESS", "DELAYED");
 
     private UpdatePlan() {}
 
@@ -30,12 +28,10 @@ final class UpdatePlan {
      * nodes can start.
      */
     static boolean isRunning(SlipwayClient client, App app) {
-        return find(client, app)
-                .map(plan -> RUNNING.contains(plan.get("status").text("")))
-                .orElse(false);
+        return find(client, app).map(plan -> plan.status().isRunning()).orElse(false);
     }
 
-    private static Optional<Json> find(SlipwayClient client, App app) {
+    private static Optional<ServicePlan> find(SlipwayClient client, App app) {
         if (app.labels().getOrDefault(LABEL, "").isBlank()) {
             return Optional.empty();
         }
@@ -49,23 +45,13 @@ final class UpdatePlan {
         }
     }
 
-    private static List<String> obstacles(Json plan) {
-        List<String> lines = new ArrayList<>();
-        add(lines, "", plan);
-        for (Json phase : plan.get("phases").items()) {
-            for (Json step : phase.get("steps").items()) {
-                if (!step.get("status").text("").equals("COMPLETE")) {
-                    add(lines, step.get("name").text("") + ": ", step);
-                }
-            }
-        }
-        return lines;
-    }
-
-    private static void add(List<String> lines, String name, Json part) {
-        String reason = part.get("reason").text("");
-        if (!reason.isEmpty()) {
-            lines.add(EscapedText.line(name + reason));
-        }
+    private static List<String> obstacles(ServicePlan plan) {
+        Stream<String> steps = plan.steps().stream()
+                .filter(step -> step.status() != ServicePlan.Status.COMPLETE
+                        && !step.reason().isEmpty())
+                .map(step -> step.name() + ": " + step.reason());
+        return Stream.concat(Stream.of(plan.reason()).filter(reason -> !reason.isEmpty()), steps)
+                .map(EscapedText::line)
+                .toList();
     }
 }

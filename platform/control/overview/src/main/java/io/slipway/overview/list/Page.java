@@ -1,13 +1,16 @@
 package io.slipway.overview.list;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.Overview;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.ApiError;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -93,10 +96,8 @@ public record Page(
 
     /** The response. */
     public ObjectNode json() {
-        ObjectNode json = Json.object().put("total", total).put("offset", offset);
-        ObjectNode counts = json.putObject("statuses");
-        statuses.forEach(counts::put);
-        json.put("next", next).put("previous", previous);
+        ObjectNode json = JsonCodec.PLAIN.tree(new Overview.Page(
+                total, offset, statuses, Optional.ofNullable(next), Optional.ofNullable(previous), List.of()));
         return json.set("items", Json.array(rows, Row::json));
     }
 }

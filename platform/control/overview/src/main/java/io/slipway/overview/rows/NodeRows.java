@@ -1,7 +1,9 @@
 package io.slipway.overview.rows;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.Overview;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.view.AgentView;
@@ -160,7 +162,8 @@ public final class NodeRows {
                 .forEach((name, value) ->
                         text.append(' ').append(name).append(':').append(value));
         return new Row(id, status, text.toString(), columns, json -> {
-            json.put("state", withheld && status.equals("active") ? "under pressure" : status);
+            String state = withheld && status.equals("active") ? "under pressure" : status;
+            json.setAll(JsonCodec.PLAIN.tree(new Overview.NodeState(id, state)));
             json.put("reason", reason).put("version", info.release()).put("commit", info.commit());
             json.put("public", total.roles().contains(PUBLIC_ROLE));
             ObjectNode attributes = json.putObject("attributes");
@@ -267,25 +270,34 @@ public final class NodeRows {
 
     private static Row task(FrameworkView framework, Task task) {
         Resources resources = Revocable.plain(task.info().resources());
-        Map<String, Object> columns = Map.of(
-                "name", task.info().name(),
-                "framework", framework.info().name(),
-                "role", task.info().role(),
-                "cpus", resources.amount(Resources.CPUS),
-                "mem", resources.amount(Resources.MEM));
-        String status = task.state().name().substring("TASK_".length()).toLowerCase(Locale.ROOT);
-        return new Row(
+        var row = new Overview.NodeTask(
                 task.id().value(),
-                status,
-                TaskOwner.pathOf(task.id().value()) + " " + task.info().name() + " "
-                        + framework.info().name(),
-                columns,
-                json -> {
-                    json.put("frameworkId", framework.id().value());
-                    json.put("borrows", Revocable.isIn(task.info().resources()));
-                    InstanceId.ofTask(task.id())
-                            .ifPresent(found ->
-                                    json.put("service", found.instance().app().toString()));
-                });
+                task.state().name().substring("TASK_".length()).toLowerCase(Locale.ROOT),
+                resources.amount(Resources.CPUS),
+                framework.info().name(),
+                resources.amount(Resources.MEM),
+                task.info().name(),
+                task.info().role(),
+                framework.id().value(),
+                Revocable.isIn(task.info().resources()),
+                InstanceId.ofTask(task.id())
+                        .map(found -> found.instance().app().toString())
+                        .orElse(""));
+        return new Row(
+                row.id(),
+                row.status(),
+                TaskOwner.pathOf(row.id()) + " " + row.name() + " " + row.framework(),
+                Map.of(
+                        "name",
+                        row.name(),
+                        "framework",
+                        row.framework(),
+                        "role",
+                        row.role(),
+                        "cpus",
+                        row.cpus(),
+                        "mem",
+                        row.mem()),
+                json -> json.setAll(JsonCodec.PLAIN.tree(row)));
     }
 }

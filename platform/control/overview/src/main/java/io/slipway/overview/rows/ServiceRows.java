@@ -1,7 +1,9 @@
 package io.slipway.overview.rows;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.Overview;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.DataUse;
 import io.slipway.marathonapi.DeploymentInfo;
@@ -82,7 +84,9 @@ public final class ServiceRows {
         return Service.of(snapshot, spec, changes.get(spec.id()), now);
     }
 
-    /** All apps and pods in a group and below it that have these labels. @throws ApiError 404 for an unknown group */
+    /**
+     * All apps and pods in a group and below it that have these labels. @throws ApiError 404 for an unknown group
+     */
     public List<Row> below(PathId group, Predicate<Map<String, String>> labels) {
         List<Row> rows = new ArrayList<>();
         visit(group(group), spec -> {
@@ -100,7 +104,7 @@ public final class ServiceRows {
                 .flatMap(id -> snapshot.instances().getOrDefault(id, List.of()).stream())
                 .filter(instance -> instance.condition() == Condition.RUNNING)
                 .count();
-        return Json.object().put("apps", apps.size()).put("tasksRunning", running);
+        return JsonCodec.PLAIN.tree(new Overview.Counts(apps.size(), running));
     }
 
     /** The apps and pods of a group, and its groups with their totals. @throws ApiError 404 for an unknown group */
@@ -191,25 +195,29 @@ public final class ServiceRows {
                 service.status().text(),
                 source,
                 columns(service.status(), List.of(service), spec.version()),
-                json -> release(json, spec)
+                json -> state(json, service)
                         .put("kind", spec instanceof PodDefinition ? "pod" : "app")
                         .put("version", Timestamps.format(spec.version()))
                         .put("source", source)
                         .put("waiting", service.waiting())
                         .put("broken", service.broken())
-                        .put("serviceName", ServiceLabels.name(spec.labels()))
-                        .put("reason", reason(service)));
+                        .put("serviceName", ServiceLabels.name(spec.labels())));
     }
 
-    private ObjectNode release(ObjectNode json, RunSpec spec) {
-        Release release = releases.get(spec.id());
-        if (release == null) {
-            return json.putNull("release");
-        }
-        Progress progress = Progress.of(spec, snapshot.instances().getOrDefault(spec.id(), List.of()), release);
-        return json.put("release", release.id())
-                .put("progress", progress.text())
-                .put("held", progress.isHeld());
+    /** Adds the fields that commands read, and those of a running release. */
+    private ObjectNode state(ObjectNode json, Service service) {
+        RunSpec spec = service.spec();
+        Optional<Release> release = Optional.ofNullable(releases.get(spec.id()));
+        Optional<Progress> progress =
+                release.map(one -> Progress.of(spec, snapshot.instances().getOrDefault(spec.id(), List.of()), one));
+        json.put("release", release.map(Release::id).orElse(null));
+
+        return json.setAll(JsonCodec.PLAIN.tree(new Overview.Service(
+                spec.id().toString(),
+                service.status().text(),
+                reason(service),
+                progress.map(Progress::text).orElse(""),
+                progress.map(Progress::isHeld))));
     }
 
     /** Why it has its status, if that is a problem. */
@@ -273,7 +281,9 @@ public final class ServiceRows {
                 : Optional.empty();
     }
 
-    /** The row of one app or pod, with its queue entry, deployments and failures. @throws ApiError 404 if unknown */
+    /**
+     * The row of one app or pod, with its queue entry, deployments and failures. @throws ApiError 404 if unknown
+     */
     public ObjectNode details(PathId id) {
         RunSpec spec = find(snapshot, id);
         ObjectNode json = row(service(spec))

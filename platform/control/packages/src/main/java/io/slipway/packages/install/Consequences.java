@@ -2,14 +2,17 @@ package io.slipway.packages.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.ServiceReports;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.CosmosException;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.packages.options.StoredData;
 import io.slipway.runtime.loop.Failures;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -50,10 +53,7 @@ public final class Consequences {
         }
         String app = installed.keeper(data);
         return ask(caller, app, data.values(after))
-                .thenApply(report -> report.path("deletes")
-                        .valueStream()
-                        .map(JsonNode::asText)
-                        .toList())
+                .thenApply(ServiceReports.Deletions::losses)
                 .exceptionally(failure -> List.of("an unknown amount of data, because " + app
                         + " cannot say what these options delete (" + reason(failure) + ")"))
                 .thenApply(deletes ->
@@ -61,7 +61,7 @@ public final class Consequences {
     }
 
     /** What a wipe {@code deletes} and {@code keeps} in other services. Fails if the wipe could not be done. */
-    public CompletableFuture<JsonNode> ofWipe(Caller caller, Installed installed, StoredData data) {
+    public CompletableFuture<ServiceReports.Deletions> ofWipe(Caller caller, Installed installed, StoredData data) {
         String app = installed.keeper(data);
         return ask(caller, app, Json.object().put("wipe", "true")).exceptionally(failure -> {
             throw new CosmosException(CosmosError.of(
@@ -72,15 +72,11 @@ public final class Consequences {
         });
     }
 
-    private CompletableFuture<JsonNode> ask(Caller caller, String app, ObjectNode values) {
+    private CompletableFuture<ServiceReports.Deletions> ask(Caller caller, String app, ObjectNode values) {
         String encoded = Base64.getUrlEncoder().withoutPadding().encodeToString(Json.bytes(values));
         return nodes.get(caller, "/services" + app + "/v1/show/deletions?values=" + encoded)
-                .thenApply(report -> {
-                    if (!report.path("deletes").isArray()) {
-                        throw new IllegalStateException("its report has no list 'deletes'");
-                    }
-                    return report;
-                });
+                .thenApply(json -> JsonCodec.PLAIN.read(json, ServiceReports.Deletions.class))
+                .thenApply(report -> new ServiceReports.Deletions(Optional.of(report.losses()), report.keeps()));
     }
 
     private static String reason(Throwable failure) {

@@ -1,18 +1,20 @@
 package io.slipway.packages.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.Packages;
+import io.slipway.client.ServiceReports;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.UninstallRequest;
 import io.slipway.http.HttpTransport;
-import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.packages.options.StoredData;
 import io.slipway.packages.repository.Catalog;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -57,29 +59,28 @@ public final class Removal {
         });
     }
 
-    /**
-     * What the removal of an app, group or package at a path would do: {@code usedBy}, the packages there whose data is
-     * {@code elsewhere}, and what a wipe of the package with this id {@code deletes} and {@code keeps} there.
-     */
+    /** Returns a {@link Packages.RemovalPlan}. Its wipe is that of the package whose id is the path. */
     public CompletableFuture<JsonNode> preview(Caller caller, String path, boolean wipe, Catalog catalog) {
         return services.list(caller).thenCompose(all -> {
             List<Installed> elsewhere = all.stream()
                     .filter(one -> Users.isWithin(one.id(), path)
                             && one.storedData(catalog).elsewhere())
                     .toList();
-            CompletableFuture<JsonNode> wiped = elsewhere.stream()
+            CompletableFuture<ServiceReports.Deletions> wiped = elsewhere.stream()
                     .filter(one -> wipe && one.id().equals(path))
                     .findFirst()
                     .map(one -> consequences.ofWipe(caller, one, one.storedData(catalog)))
-                    .orElseGet(() -> CompletableFuture.completedFuture(Json.object()));
-            return consequences.users(caller, path).thenCombine(wiped, (users, report) -> {
-                ObjectNode json = Json.object().set("usedBy", Json.texts(users));
-                json.set(
-                        "elsewhere",
-                        Json.texts(elsewhere.stream().map(Installed::id).toList()));
-                List.of("deletes", "keeps").forEach(list -> json.set(list, report.withArrayProperty(list)));
-                return json;
-            });
+                    .orElseGet(() -> CompletableFuture.completedFuture(
+                            new ServiceReports.Deletions(Optional.of(List.of()), List.of())));
+            return consequences
+                    .users(caller, path)
+                    .thenCombine(
+                            wiped,
+                            (users, report) -> JsonCodec.PLAIN.tree(new Packages.RemovalPlan(
+                                    users,
+                                    elsewhere.stream().map(Installed::id).toList(),
+                                    report.losses(),
+                                    report.keeps())));
         });
     }
 

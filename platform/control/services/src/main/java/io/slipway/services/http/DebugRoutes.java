@@ -3,12 +3,17 @@ package io.slipway.services.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.ServicePlan;
+import io.slipway.client.ServicePlan.Phase;
+import io.slipway.client.ServicePlan.Status;
+import io.slipway.client.ServicePlan.Step;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.Task;
 import io.slipway.services.plan.ServiceState;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -20,10 +25,10 @@ import java.util.function.Function;
  */
 final class DebugRoutes {
 
-    private final Function<Service, CompletionStage<Map<String, ObjectNode>>> plans;
+    private final Function<Service, CompletionStage<Map<String, ServicePlan>>> plans;
 
     /** @param plans all plans of a service by name, as the API shows them */
-    DebugRoutes(Function<Service, CompletionStage<Map<String, ObjectNode>>> plans) {
+    DebugRoutes(Function<Service, CompletionStage<Map<String, ServicePlan>>> plans) {
 
         this.plans = plans;
     }
@@ -37,64 +42,60 @@ final class DebugRoutes {
                     request.query().first("step").orElse(""));
         }
 
-        private static boolean fits(String wanted, JsonNode element) {
-            return wanted.isEmpty()
-                    || wanted.equalsIgnoreCase(element.path("name").asText());
+        private static boolean fits(String wanted, String name) {
+            return wanted.isEmpty() || wanted.equalsIgnoreCase(name);
         }
 
         /** The plans with only the wanted phases and steps. */
-        Map<String, ObjectNode> select(Map<String, ObjectNode> all) {
-            Map<String, ObjectNode> selected = new LinkedHashMap<>();
-            all.forEach((name, json) -> {
-                if (plan.isEmpty() || plan.equalsIgnoreCase(name)) {
-                    ArrayNode phases = Json.array();
-                    json.path("phases").forEach(each -> {
-                        if (fits(phase, each)) {
-                            phases.add(selected(each));
-                        }
-                    });
-                    selected.put(name, json.deepCopy().set("phases", phases));
+        Map<String, ServicePlan> select(Map<String, ServicePlan> all) {
+            Map<String, ServicePlan> selected = new LinkedHashMap<>();
+            all.forEach((name, found) -> {
+                if (fits(plan, name)) {
+                    selected.put(
+                            name,
+                            found.withPhases(found.phases().stream()
+                                    .filter(each -> fits(phase, each.name()))
+                                    .map(this::selected)
+                                    .toList()));
                 }
             });
             return selected;
         }
 
-        private ObjectNode selected(JsonNode found) {
-            ArrayNode steps = Json.array();
-            found.path("steps").forEach(each -> {
-                if (fits(step, each)) {
-                    steps.add(each);
-                }
-            });
-            return ((ObjectNode) found.deepCopy()).set("steps", steps);
+        private Phase selected(Phase found) {
+            List<Step> steps = found.steps().stream()
+                    .filter(each -> fits(step, each.name()))
+                    .toList();
+            return new Phase(found.id(), found.name(), steps, found.status(), found.strategy());
         }
 
         /** Why nothing fits; empty if something does. */
-        String mistake(Map<String, ObjectNode> selected) {
+        String mistake(Map<String, ServicePlan> selected) {
             if ((!phase.isEmpty() || !step.isEmpty()) && plan.isEmpty()) {
                 return "a phase or a step needs its plan, too: ?plan=PLAN&phase=PHASE";
             }
             if (!step.isEmpty() && phase.isEmpty()) {
                 return "a step needs its phase, too: ?plan=PLAN&phase=PHASE&step=STEP";
             }
-            JsonNode first = selected.values().stream().findFirst().orElseGet(Json::object);
+
             if (selected.isEmpty()) {
                 return "there is no plan '" + plan + "'";
             }
-            if (!phase.isEmpty() && first.path("phases").isEmpty()) {
+            List<Phase> phases = selected.values().iterator().next().phases();
+            if (!phase.isEmpty() && phases.isEmpty()) {
                 return "the plan '" + plan + "' has no phase '" + phase + "'";
             }
-            return !step.isEmpty() && first.path("phases").path(0).path("steps").isEmpty()
+            return !step.isEmpty() && phases.getFirst().steps().isEmpty()
                     ? "the phase '" + phase + "' has no step '" + step + "'"
                     : "";
         }
     }
 
     private CompletionStage<HttpResponse> selected(
-            Service service, HttpRequest request, Function<Map<String, ObjectNode>, JsonNode> view) {
+            Service service, HttpRequest request, Function<Map<String, ServicePlan>, JsonNode> view) {
         Filter filter = Filter.of(request);
         return plans.apply(service).thenApply(all -> {
-            Map<String, ObjectNode> selected = filter.select(all);
+            Map<String, ServicePlan> selected = filter.select(all);
             String mistake = filter.mistake(selected);
             return mistake.isEmpty()
                     ? ServicesApi.json(200, view.apply(selected))
@@ -109,14 +110,14 @@ final class DebugRoutes {
             ArrayNode details = json.putArray("plans");
             ArrayNode topology = json.putArray("serviceTopology");
             selected.forEach((name, plan) -> {
-                if (plan.path("status").asText().matches("IN_PROGRESS|DELAYED")) {
+                if (plan.status().isRunning()) {
                     active.add(name);
                 }
                 details.add(details(name, plan));
                 ObjectNode shape = element(topology, name, "plan");
-                for (JsonNode phase : plan.path("phases")) {
-                    ObjectNode below = element(shape.withArray("children"), phase, "phase");
-                    phase.path("steps").forEach(step -> element(below.withArray("children"), step, "step"));
+                for (Phase phase : plan.phases()) {
+                    ObjectNode below = element(shape.withArray("children"), phase.name(), "phase");
+                    phase.steps().forEach(step -> element(below.withArray("children"), step.name(), "step"));
                 }
             });
             return json;
@@ -129,43 +130,36 @@ final class DebugRoutes {
         return !state.deployment().isEmpty() ? "DEPLOYING" : whole ? "DEPLOYED" : "RECOVERING";
     }
 
-    private static ObjectNode element(ArrayNode to, JsonNode named, String type) {
-        return element(to, named.path("name").asText(), type);
-    }
-
     private static ObjectNode element(ArrayNode to, String name, String type) {
         return to.addObject().put("name", name).put("type", type);
     }
 
-    private static ObjectNode details(String name, ObjectNode plan) {
-        ObjectNode json = Json.object().put("name", name);
-        copy(plan, json);
+    private static ObjectNode details(String name, ServicePlan plan) {
+        ObjectNode json = Json.object()
+                .put("name", name)
+                .put("status", plan.status().name())
+                .put("strategy", plan.strategy());
         ArrayNode phases = json.putArray("phases");
-        int total = 0;
-        int complete = 0;
-        for (JsonNode phase : plan.path("phases")) {
-            ObjectNode each = phases.addObject().put("name", phase.path("name").asText());
-            copy(phase, each);
+
+        for (Phase phase : plan.phases()) {
+            ObjectNode each = phases.addObject().put("name", phase.name());
+            each.put("status", phase.status().name()).put("strategy", phase.strategy());
             ArrayNode steps = each.putArray("steps");
-            for (JsonNode step : phase.path("steps")) {
-                String status = step.path("status").asText();
-                total++;
-                complete += status.equals("COMPLETE") ? 1 : 0;
+            for (Step step : phase.steps()) {
+
                 ArrayNode errors = steps.addObject()
-                        .put("name", step.path("name").asText())
-                        .put("status", status)
+                        .put("name", step.name())
+                        .put("status", step.status().name())
                         .putArray("errors");
-                if (status.equals("ERROR")) {
-                    errors.add(step.path("reason").asText());
+                if (step.status() == Status.ERROR) {
+                    errors.add(step.reason());
                 }
             }
         }
-        return json.put("totalSteps", total).put("completedSteps", complete);
-    }
-
-    private static void copy(JsonNode from, ObjectNode to) {
-        to.put("status", from.path("status").asText())
-                .put("strategy", from.path("strategy").asText());
+        long complete = plan.steps().stream()
+                .filter(step -> step.status() == Status.COMPLETE)
+                .count();
+        return json.put("totalSteps", plan.steps().size()).put("completedSteps", complete);
     }
 
     /** The present task of each step's node. */
@@ -174,10 +168,10 @@ final class DebugRoutes {
             ArrayNode all = Json.array();
             selected.forEach((name, plan) -> {
                 ObjectNode json = all.addObject().put("plan", name);
-                for (JsonNode phase : plan.path("phases")) {
-                    ObjectNode steps = json.putObject(phase.path("name").asText());
-                    phase.path("steps").forEach(step -> {
-                        String of = step.path("name").asText();
+                for (Phase phase : plan.phases()) {
+                    ObjectNode steps = json.putObject(phase.name());
+                    phase.steps().forEach(step -> {
+                        String of = step.name();
                         ArrayNode tasks = steps.putArray(of);
                         service.node(of.replaceFirst(":.*", ""))
                                 .ifPresent(node -> tasks.addObject()

@@ -1,8 +1,9 @@
 package io.slipway.services.http;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.json.Json;
+import io.slipway.client.ServicePlan;
+import io.slipway.client.ServicePlan.Phase;
+import io.slipway.client.ServicePlan.Status;
+import io.slipway.client.ServicePlan.Step;
 import io.slipway.services.plan.Blocker;
 import io.slipway.services.plan.Note;
 import io.slipway.services.plan.PhaseRun;
@@ -14,59 +15,57 @@ import io.slipway.services.plan.Work;
 import io.slipway.services.run.PlanView;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON of plans, as in the API of the DC/OS service SDK. Steps have more fields: {@code reason}, {@code
- * startedAt}, {@code finishedAt}, {@code attempt}, {@code blockedBy} and {@code progress}.
+ * Describes plans as the API of the DC/OS service SDK does.
  *
  * @see <a href="https://github.com/mesosphere/dcos-commons">dcos-commons: PlanInfo</a>
  */
 final class PlanJson {
-    private static final String COMPLETE = "COMPLETE";
-    private static final String ERROR = "ERROR";
-    private static final String PENDING = "PENDING";
-    private static final String IN_PROGRESS = "IN_PROGRESS";
-    private static final String WAITING = "WAITING";
-    private static final String DELAYED = "DELAYED";
+    private static final String SERIAL = "serial";
 
     private PlanJson() {}
 
-    static ObjectNode write(PlanView view) {
+    static ServicePlan write(PlanView view) {
         PlanRun run = view.run();
-        ObjectNode json = Json.object();
-        if (!run.startedAt().equals(Instant.EPOCH)) {
-            json.put("id", run.id()).put("startedAt", run.startedAt().toString());
-        }
-        if (run.finishedAt() != null && json.has("startedAt")) {
-            json.put("finishedAt", run.finishedAt().toString());
-        }
-        ArrayNode phases = json.putArray("phases");
-        for (PhaseRun phase : run.phases()) {
-            ObjectNode each = phases.addObject().put("id", phase.id()).put("name", phase.name());
-            ArrayNode steps = each.putArray("steps");
-            phase.steps().forEach(step -> steps.add(step(step, phase, view)));
-            each.put("status", status(steps, phase.isHeld() && run.isActive()))
-                    .put("strategy", phase.strategy().text());
-        }
-        ArrayNode errors = json.putArray("errors");
-        run.steps()
-                .filter(step -> step.state() == StepRun.State.ERROR)
-                .forEach(step -> errors.add(step.name() + ": " + step.result()));
-        if (!view.problem().isEmpty()) {
-            json.put("reason", view.problem());
-        }
-        return json.put("status", run.isActive() || run.isComplete() ? status(phases, false) : WAITING)
-                .put("strategy", "serial");
+        boolean started = !run.startedAt().equals(Instant.EPOCH);
+        List<Phase> phases =
+                run.phases().stream().map(phase -> phase(phase, view)).toList();
+        return new ServicePlan(
+                started ? run.id() : "",
+                Optional.of(run.startedAt()).filter(_ -> started),
+                Optional.ofNullable(run.finishedAt()).filter(_ -> started),
+                phases,
+                run.steps()
+                        .filter(step -> step.state() == StepRun.State.ERROR)
+                        .map(step -> step.name() + ": " + step.result())
+                        .toList(),
+                view.problem(),
+                run.isActive() || run.isComplete()
+                        ? status(phases.stream().map(Phase::status).toList(), false)
+                        : Status.WAITING,
+                SERIAL);
+    }
+
+    private static Phase phase(PhaseRun phase, PlanView view) {
+        List<Step> steps =
+                phase.steps().stream().map(step -> step(step, phase, view)).toList();
+        Status status = status(
+                steps.stream().map(Step::status).toList(),
+                phase.isHeld() && view.run().isActive());
+        return new Phase(
+                phase.id(), phase.name(), steps, status, phase.strategy().text());
     }
 
     /** The plan {@code deploy}, which every service has: the deployment of the app. */
-    static ObjectNode deploy(ServiceSpec spec, ServiceState state) {
+    static ServicePlan deploy(ServiceSpec spec, ServiceState state) {
         return nodes(spec, state, state.indexes());
     }
 
     /** The nodes that are missing or not healthy, unless a deployment explains that. */
-    static ObjectNode recovery(ServiceSpec spec, ServiceState state) {
+    static ServicePlan recovery(ServiceSpec spec, ServiceState state) {
         return nodes(
                 spec,
                 state,
@@ -78,27 +77,29 @@ final class PlanJson {
                         .toList());
     }
 
-    private static ObjectNode nodes(ServiceSpec spec, ServiceState state, List<Integer> indexes) {
-        ObjectNode json = Json.object();
-        ObjectNode phase =
-                json.putArray("phases").addObject().put("id", state.app()).put("name", spec.pod());
-        ArrayNode steps = phase.putArray("steps");
-        for (int index : indexes) {
-            ServiceState.Node node = state.node(index).orElse(null);
-            String name = spec.nodeName(index);
-            ObjectNode step =
-                    steps.addObject().put("id", state.app() + "/" + index).put("name", name + ":[node]");
-            String reason = reason(node, state);
-            step.put("status", node == null ? PENDING : reason.isEmpty() ? COMPLETE : "STARTING")
-                    .put("message", name + ":[node] " + (reason.isEmpty() ? "runs" : reason))
-                    .put("reason", reason);
-            if (node == null) {
-                blockers(step, state.blockers(), state.whyWaiting());
-            }
-        }
-        phase.put("status", status(steps, false)).put("strategy", "serial");
-        json.putArray("errors");
-        return json.put("status", phase.path("status").asText()).put("strategy", "serial");
+    private static ServicePlan nodes(ServiceSpec spec, ServiceState state, List<Integer> indexes) {
+        List<Step> steps =
+                indexes.stream().map(index -> node(spec, state, index)).toList();
+        Status status = status(steps.stream().map(Step::status).toList(), false);
+        Phase phase = new Phase(state.app(), spec.pod(), steps, status, SERIAL);
+        return new ServicePlan("", Optional.empty(), Optional.empty(), List.of(phase), List.of(), "", status, SERIAL);
+    }
+
+    private static Step node(ServiceSpec spec, ServiceState state, int index) {
+        ServiceState.Node node = state.node(index).orElse(null);
+        String name = spec.nodeName(index) + ":[node]";
+        String reason = reason(node, state);
+        return new Step(
+                state.app() + "/" + index,
+                name,
+                node == null ? Status.PENDING : reason.isEmpty() ? Status.COMPLETE : Status.STARTING,
+                name + " " + (reason.isEmpty() ? "runs" : reason),
+                Optional.empty(),
+                reason,
+                Optional.empty(),
+                Optional.empty(),
+                node == null ? Optional.of(blockers(state.blockers(), state.whyWaiting())) : Optional.empty(),
+                Optional.empty());
     }
 
     private static String reason(ServiceState.@Nullable Node node, ServiceState state) {
@@ -111,83 +112,62 @@ final class PlanJson {
         return node.healthy() ? "" : "its task on " + node.host() + " is " + node.status() + ", not healthy yet";
     }
 
-    /** What each agent lacks; without agents only the reason. */
-    private static void blockers(ObjectNode step, List<Blocker> blockers, String reason) {
-        ArrayNode blocked = step.putArray("blockedBy");
-        blockers.forEach(blocker -> blocked.add(write(blocker)));
-        if (blockers.isEmpty() && !reason.isEmpty()) {
-            blocked.addObject().put("what", reason);
-        }
+    /** Returns what each agent lacks; without agents only the reason, if there is one. */
+    static List<ServicePlan.Blocker> blockers(List<Blocker> blockers, String reason) {
+        return blockers.isEmpty() && !reason.isEmpty()
+                ? List.of(new ServicePlan.Blocker(Optional.empty(), reason, Optional.empty(), Optional.empty()))
+                : blockers.stream()
+                        .map(one -> new ServicePlan.Blocker(
+                                Optional.of(one.agent()), one.what(), Optional.of(one.have()), Optional.of(one.want())))
+                        .toList();
     }
 
-    static ObjectNode write(Blocker blocker) {
-        return Json.object()
-                .put("agent", blocker.agent())
-                .put("what", blocker.what())
-                .put("have", blocker.have())
-                .put("want", blocker.want());
-    }
-
-    private static ObjectNode step(StepRun step, PhaseRun phase, PlanView view) {
+    private static Step step(StepRun step, PhaseRun phase, PlanView view) {
         Note note = view.notes().get(step.id());
         String reason = note == null ? step.result() : note.reason();
-        ObjectNode json = Json.object()
-                .put("id", step.id())
-                .put("name", step.name())
-                .put("status", status(step, phase, note, view.run().isActive()))
-                .put("message", step.name() + (reason.isEmpty() ? "" : ": " + reason))
-                .put("attempt", step.attempt())
-                .put("reason", reason);
-        if (step.startedAt() != null) {
-            json.put("startedAt", step.startedAt().toString());
-        }
-        if (step.finishedAt() != null) {
-            json.put("finishedAt", step.finishedAt().toString());
-        }
-        if (note != null && note.delayed()) {
-            blockers(json, note.blockers(), note.reason());
-        } else {
-            json.putArray("blockedBy");
-        }
-        if (note != null && !note.unit().isEmpty()) {
-            json.putObject("progress")
-                    .put("done", note.done())
-                    .put("total", note.total())
-                    .put("unit", note.unit());
-        }
-        return json;
+        return new Step(
+                step.id(),
+                step.name(),
+                status(step, phase, note, view.run().isActive()),
+                step.name() + (reason.isEmpty() ? "" : ": " + reason),
+                Optional.of(step.attempt()),
+                reason,
+                Optional.ofNullable(step.startedAt()),
+                Optional.ofNullable(step.finishedAt()),
+                Optional.of(note != null && note.delayed() ? blockers(note.blockers(), note.reason()) : List.of()),
+                Optional.ofNullable(note)
+                        .filter(one -> !one.unit().isEmpty())
+                        .map(one -> new ServicePlan.Progress(one.done(), one.total(), one.unit())));
     }
 
-    private static String status(StepRun step, PhaseRun phase, @Nullable Note note, boolean active) {
+    private static Status status(StepRun step, PhaseRun phase, @Nullable Note note, boolean active) {
+        boolean delayed = note != null && note.delayed();
+        Status working = step.work().kind() == Work.Kind.RUN ? Status.STARTED : Status.STARTING;
         return switch (step.state()) {
-            case COMPLETE -> COMPLETE;
-            case ERROR -> ERROR;
-            case STARTED ->
-                !active
-                        ? PENDING
-                        : note != null && note.delayed()
-                                ? DELAYED
-                                : step.work().kind() == Work.Kind.RUN ? "STARTED" : "STARTING";
-            case PENDING -> active && phase.isHeld() ? WAITING : note != null && note.delayed() ? DELAYED : PENDING;
+            case COMPLETE -> Status.COMPLETE;
+            case ERROR -> Status.ERROR;
+            case STARTED -> !active ? Status.PENDING : delayed ? Status.DELAYED : working;
+            case PENDING -> active && phase.isHeld() ? Status.WAITING : delayed ? Status.DELAYED : Status.PENDING;
         };
     }
 
     /** The status of a phase or plan from those of its parts. */
-    private static String status(ArrayNode parts, boolean held) {
-        List<String> all = new java.util.ArrayList<>();
-        parts.forEach(part -> all.add(part.path("status").asText()));
-        if (all.contains(ERROR)) {
-            return ERROR;
+    private static Status status(List<Status> parts, boolean held) {
+        if (parts.contains(Status.ERROR)) {
+            return Status.ERROR;
         }
-        if (all.stream().allMatch(COMPLETE::equals)) {
-            return COMPLETE;
+        if (parts.stream().allMatch(Status.COMPLETE::equals)) {
+            return Status.COMPLETE;
         }
-        if (all.contains("STARTING") || all.contains("STARTED") || all.contains(IN_PROGRESS)) {
-            return IN_PROGRESS;
+        if (parts.stream().anyMatch(part -> part.isRunning() && part != Status.DELAYED)) {
+            return Status.IN_PROGRESS;
         }
-        if (held || all.contains(WAITING)) {
-            return WAITING;
+        if (held || parts.contains(Status.WAITING)) {
+            return Status.WAITING;
         }
-        return all.contains(DELAYED) ? DELAYED : all.contains(COMPLETE) ? IN_PROGRESS : PENDING;
+        if (parts.contains(Status.DELAYED)) {
+            return Status.DELAYED;
+        }
+        return parts.contains(Status.COMPLETE) ? Status.IN_PROGRESS : Status.PENDING;
     }
 }

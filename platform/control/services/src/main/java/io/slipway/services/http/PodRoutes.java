@@ -2,6 +2,7 @@ package io.slipway.services.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.ServiceReports;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
@@ -52,11 +53,11 @@ final class PodRoutes {
         boolean allowUnavailable = request.query().flag(Planner.ALLOW_UNAVAILABLE, false);
         return engine.active(service.state().app())
                 .thenCompose(plans -> engine.gates().mayStop(service.state(), plans, host, allowUnavailable))
-                .thenApply(PodRoutes::answer);
+                .thenApply(PodRoutes::verdict);
     }
 
     CompletionStage<HttpResponse> inSync(Service service, String host) {
-        return engine.gates().inSync(service.state(), host).thenApply(PodRoutes::answer);
+        return engine.gates().inSync(service.state(), host).thenApply(PodRoutes::verdict);
     }
 
     /** Whether other nodes have all data of this one, which need not run or exist any more. */
@@ -65,13 +66,12 @@ final class PodRoutes {
                 .instance(service.spec().pod() + "-" + index)
                 .<CompletionStage<HttpResponse>>map(instance -> engine.deletions()
                         .onlyCopy(service.state(), instance)
-                        .thenApply(doubt -> answer(doubt.stream().toList())))
+                        .thenApply(doubt -> verdict(doubt.stream().toList())))
                 .orElseGet(() -> ServicesApi.done(ServicesApi.notFound()));
     }
 
-    private static HttpResponse answer(List<String> obstacles) {
-        return ServicesApi.json(
-                200, Json.object().put("yes", obstacles.isEmpty()).set("reasons", Json.texts(obstacles)));
+    private static HttpResponse verdict(List<String> obstacles) {
+        return ServicesApi.json(200, new ServiceReports.Verdict(obstacles.isEmpty(), obstacles));
     }
 
     /** Starts a plan for one node. */

@@ -1,14 +1,15 @@
 package io.slipway.services.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.json.Json;
+import io.slipway.client.ServicePlan;
+import io.slipway.client.ServiceReports;
 import io.slipway.services.plan.ServiceSpec;
 import io.slipway.services.plan.ServiceState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The health of a service as one number, which is also the HTTP status: {@code {"value":208,"reasons":["..."]}}. */
+/**
+ * The health of a service as one number, which is also the HTTP status: {@code {"value":208,"reasons":["..."]}}.
+ */
 final class ServiceHealth {
     private static final int RUNNING = 200;
     private static final int STARTING = 202;
@@ -25,7 +26,8 @@ final class ServiceHealth {
      * @param plans the active plans, as the API shows them
      * @param warnings of the service itself
      */
-    static ObjectNode of(ServiceSpec spec, ServiceState state, List<ObjectNode> plans, List<String> warnings) {
+    static ServiceReports.Health of(
+            ServiceSpec spec, ServiceState state, List<ServicePlan> plans, List<String> warnings) {
         List<String> reasons = new ArrayList<>(warnings);
         int value = warnings.isEmpty() ? RUNNING : DEGRADED;
         for (int index : state.indexes()) {
@@ -45,25 +47,18 @@ final class ServiceHealth {
         if (state.nodes().stream().anyMatch(ServiceState.Node::paused)) {
             value = WAITS_FOR_USER;
         }
-        for (ObjectNode plan : plans) {
-            int ofPlan = switch (plan.path("status").asText()) {
-                case "ERROR" -> FAILED;
-                case "DELAYED" -> DELAYED;
-                case "WAITING" -> WAITS_FOR_USER;
+        for (ServicePlan plan : plans) {
+            int ofPlan = switch (plan.status()) {
+                case ERROR -> FAILED;
+                case DELAYED -> DELAYED;
+                case WAITING -> WAITS_FOR_USER;
                 default -> value;
             };
             value = Math.max(value, ofPlan);
-            for (JsonNode steps : plan.path("phases").findValues("steps")) {
-                steps.forEach(step -> {
-                    if (!step.path("reason").asText().isEmpty()
-                            && !step.path("status").asText().equals("COMPLETE")) {
-                        reasons.add(step.path("message").asText());
-                    }
-                });
-            }
+            plan.steps().stream()
+                    .filter(step -> !step.reason().isEmpty() && step.status() != ServicePlan.Status.COMPLETE)
+                    .forEach(step -> reasons.add(step.message()));
         }
-        ObjectNode json = Json.object().put("value", value);
-        json.set("reasons", Json.texts(reasons));
-        return json;
+        return new ServiceReports.Health(value, reasons);
     }
 }

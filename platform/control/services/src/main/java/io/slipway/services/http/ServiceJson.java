@@ -1,8 +1,8 @@
 package io.slipway.services.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.ServiceReports;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.FixedName;
 import io.slipway.marathonapi.NameUse;
@@ -12,10 +12,10 @@ import io.slipway.marathonapi.VipLabel;
 import io.slipway.services.plan.ServiceSpec;
 import io.slipway.services.plan.ServiceState;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The JSON of the nodes and endpoints of a service, as in the API of the DC/OS service SDK. */
@@ -32,37 +32,27 @@ final class ServiceJson {
     }
 
     /** @param lost why nodes are not replaced whose agents are unreachable, by index */
-    static ObjectNode status(ServiceSpec spec, ServiceState state, Map<Integer, String> lost) {
-        ObjectNode json = Json.object().put("service", state.app().substring(1));
-        ObjectNode pod = json.putArray("pods").addObject().put("name", spec.pod());
-        ArrayNode instances = pod.putArray("instances");
-        state.nodes().forEach(node -> instances.add(status(spec, node, lost)));
-        return json;
+    static ServiceReports.Nodes status(ServiceSpec spec, ServiceState state, Map<Integer, String> lost) {
+        return new ServiceReports.Nodes(
+                state.app().substring(1),
+                List.of(new ServiceReports.NodeType(
+                        spec.pod(),
+                        state.nodes().stream()
+                                .map(node -> status(spec, node, lost))
+                                .toList())));
     }
 
     /** The status of one node; with its place and health, which the SDK does not have. */
-    static ObjectNode status(ServiceSpec spec, ServiceState.Node node, Map<Integer, String> lost) {
-        ObjectNode json = Json.object().put("name", spec.nodeName(node.index()));
-        ObjectNode task = json.putArray("tasks").addObject();
-        task.put("id", node.task())
-                .put("name", taskName(spec, node.index()))
-                .put("status", node.status())
-                .put("healthy", node.healthy())
-                .put("host", node.host())
-                .set("ports", ports(node));
-        String reason = lost.get(node.index());
-        if (reason != null) {
-            task.put("reason", reason);
-        }
-        return json;
-    }
-
-    private static ObjectNode ports(ServiceState.Node node) {
-        ObjectNode ports = Json.object();
-        node.ports().entrySet().stream()
-                .sorted(Comparator.comparing(entry -> entry.getKey()))
-                .forEach(port -> ports.put(port.getKey(), port.getValue()));
-        return ports;
+    static ServiceReports.NodeStatus status(ServiceSpec spec, ServiceState.Node node, Map<Integer, String> lost) {
+        var task = new ServiceReports.TaskStatus(
+                node.task(),
+                taskName(spec, node.index()),
+                node.status(),
+                Optional.of(node.healthy()),
+                node.host(),
+                new TreeMap<>(node.ports()),
+                lost.getOrDefault(node.index(), ""));
+        return new ServiceReports.NodeStatus(spec.nodeName(node.index()), List.of(task));
     }
 
     static String taskName(ServiceSpec spec, int index) {
@@ -75,12 +65,11 @@ final class ServiceJson {
     }
 
     /** Why no agent runs the waiting instances: in one text, and what each agent lacks. */
-    static ObjectNode offers(ServiceState state) {
-        ObjectNode json = Json.object()
-                .put("missing", Math.max(0, state.target() - state.nodes().size()))
-                .put("reason", state.whyWaiting());
-        json.set("blockedBy", Json.array(state.blockers(), PlanJson::write));
-        return json;
+    static ServiceReports.Offers offers(ServiceState state) {
+        return new ServiceReports.Offers(
+                Math.max(0, state.target() - state.nodes().size()),
+                state.whyWaiting(),
+                PlanJson.blockers(state.blockers(), ""));
     }
 
     /** The names of all ports. */
@@ -91,7 +80,7 @@ final class ServiceJson {
     }
 
     /** The addresses of a port; empty if no node has one of this name. */
-    static Optional<JsonNode> endpoint(ServiceState state, RunSpec app, String port) {
+    static Optional<ServiceReports.Endpoint> endpoint(ServiceState state, RunSpec app, String port) {
         List<String> addresses = new ArrayList<>();
         boolean known = false;
         for (ServiceState.Node node : state.nodes()) {
@@ -101,16 +90,14 @@ final class ServiceJson {
                 addresses.add(node.host() + ":" + number);
             }
         }
-        ObjectNode json = Json.object();
-        json.set("address", Json.texts(addresses));
-        json.set("dns", Json.texts(addresses));
-        addNames(json, state, app, port);
-        return known ? Optional.of(json) : Optional.empty();
+        return known ? Optional.of(withNames(addresses, state, app, port)) : Optional.empty();
     }
 
-    /** The names of a port, and those of another one whose shared name is that of this port. */
-    private static void addNames(ObjectNode json, ServiceState state, RunSpec app, String endpoint) {
+    /** Adds the names of a port, and those of another one whose shared name is that of this port. */
+    private static ServiceReports.Endpoint withNames(
+            List<String> addresses, ServiceState state, RunSpec app, String endpoint) {
         List<String> shared = new ArrayList<>();
+        Optional<FixedName> perNode = Optional.empty();
         for (PortRequest port : app.portRequests()) {
             List<FixedName> names = FixedName.in(port.labels()).stream()
                     .filter(name -> name.problem(app.id()).isEmpty())
@@ -120,14 +107,9 @@ final class ServiceJson {
                 continue;
             }
             names.stream().filter(name -> !name.isPerInstance()).forEach(name -> shared.add(name.address(app.id(), 0)));
-            names.stream()
-                    .filter(FixedName::isPerInstance)
-                    .findFirst()
-                    .ifPresent(name -> json.set(
-                            "names",
-                            Json.texts(state.indexes().stream()
-                                    .map(index -> name.address(app.id(), index))
-                                    .toList())));
+            Optional<FixedName> own =
+                    names.stream().filter(FixedName::isPerInstance).findFirst();
+            perNode = own.isPresent() ? own : perNode;
             for (NameUse use : NameUse.vipsOfPort(port.labels())) {
                 VipLabel label = VipLabel.parse(use.text());
                 shared.add(use.name().value()
@@ -135,8 +117,13 @@ final class ServiceJson {
                         + label.port());
             }
         }
-        if (!shared.isEmpty()) {
-            json.put("vip", shared.get(0)).set("vips", Json.texts(shared));
-        }
+        return new ServiceReports.Endpoint(
+                addresses,
+                addresses,
+                perNode.map(name -> state.indexes().stream()
+                        .map(index -> name.address(app.id(), index))
+                        .toList()),
+                shared.stream().findFirst(),
+                shared);
     }
 }

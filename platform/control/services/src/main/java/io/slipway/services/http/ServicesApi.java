@@ -2,6 +2,10 @@ package io.slipway.services.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.NodeOperations;
+import io.slipway.client.ServicePlan;
+import io.slipway.client.ServiceReports;
+import io.slipway.client.json.JsonRecord;
 import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.SchedulerView;
 import io.slipway.http.HttpError;
@@ -18,6 +22,7 @@ import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.http.paths.Target;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
@@ -206,12 +211,14 @@ public final class ServicesApi implements HttpHandler {
     private CompletionStage<HttpResponse> health(Service service) {
         return engine.active(service.state().app())
                 .thenCombine(engine.report(service.state(), "warnings", ""), (plans, warnings) -> {
-                    ObjectNode json = ServiceHealth.of(
+                    ServiceReports.Health health = ServiceHealth.of(
                             service.spec(),
                             service.state(),
                             plans.stream().map(PlanJson::write).toList(),
-                            warnings.warnings().orElse(List.of()));
-                    return json(json.path("value").asInt(), json);
+                            warnings.warnings()
+                                    .map(ServiceReports.Warnings::warnings)
+                                    .orElse(List.of()));
+                    return json(health.value(), health);
                 });
     }
 
@@ -229,16 +236,16 @@ public final class ServicesApi implements HttpHandler {
         return plan.equals(RECOVERY) && !service.planNames().contains(plan);
     }
 
-    private CompletionStage<ObjectNode> planJson(Service service, String plan) {
+    private CompletionStage<ServicePlan> planJson(Service service, String plan) {
         if (plan.equals(ServiceSpec.DEPLOY)) {
-            ObjectNode json = PlanJson.deploy(service.spec(), service.state());
+            ServicePlan deploy = PlanJson.deploy(service.spec(), service.state());
             return engine.find(service.state().app(), ServiceSpec.UPDATE)
                     .thenApply(update -> update.map(PlanView::run)
                                     .filter(run -> run.isActive()
                                             && run.phases().stream().anyMatch(PhaseRun::interrupted))
                                     .isPresent()
-                            ? json.put("status", "WAITING")
-                            : json);
+                            ? deploy.withStatus(ServicePlan.Status.WAITING)
+                            : deploy);
         }
         String app = service.state().app();
         return engine.find(app, plan)
@@ -249,8 +256,8 @@ public final class ServicesApi implements HttpHandler {
                                         Planner.preview(plan, service.spec(), service.state()), Map.of(), obstacle))));
     }
 
-    private CompletionStage<Map<String, ObjectNode>> allPlans(Service service) {
-        CompletionStage<Map<String, ObjectNode>> all = CompletableFuture.completedStage(new LinkedHashMap<>());
+    private CompletionStage<Map<String, ServicePlan>> allPlans(Service service) {
+        CompletionStage<Map<String, ServicePlan>> all = CompletableFuture.completedStage(new LinkedHashMap<>());
         for (String plan : service.planNames()) {
             all = all.thenCombine(planJson(service, plan), (plans, json) -> {
                 plans.put(plan, json);
@@ -261,11 +268,11 @@ public final class ServicesApi implements HttpHandler {
     }
 
     /** The status code says how far the plan is. */
-    private static HttpResponse plan(ObjectNode json) {
-        return switch (json.path("status").asText()) {
-            case "COMPLETE" -> json(200, json);
-            case "ERROR" -> json(417, json);
-            default -> json(202, json);
+    private static HttpResponse plan(ServicePlan plan) {
+        return switch (plan.status()) {
+            case COMPLETE -> json(200, plan);
+            case ERROR -> json(417, plan);
+            default -> json(202, plan);
         };
     }
 
@@ -394,19 +401,15 @@ public final class ServicesApi implements HttpHandler {
     private CompletionStage<HttpResponse> step(String id, Sight sight) {
         return engine.step(id)
                 .thenApply(found -> found.filter(at -> sight.sees(at.run().app()))
-                        .map(at -> {
-                            ObjectNode json = Json.object()
-                                    .put("id", id)
-                                    .put("app", at.run().app())
-                                    .put("instance", at.step().instance())
-                                    .put("operation", at.step().work().operation())
-                                    .put(
-                                            "wanted",
-                                            at.run().isActive() && at.step().state() == StepRun.State.STARTED);
-                            ObjectNode parameters = json.putObject("parameters");
-                            at.run().operationParameters().forEach(parameters::put);
-                            return json(200, json);
-                        })
+                        .map(at -> json(
+                                200,
+                                new NodeOperations.Step(
+                                        id,
+                                        at.run().app(),
+                                        at.step().instance(),
+                                        at.step().work().operation(),
+                                        at.run().isActive() && at.step().state() == StepRun.State.STARTED,
+                                        at.run().operationParameters())))
                         .orElseGet(ServicesApi::notFound));
     }
 
@@ -416,6 +419,10 @@ public final class ServicesApi implements HttpHandler {
 
     static HttpResponse json(int status, JsonNode json) {
         return HttpResponse.json(status, Json.bytes(json));
+    }
+
+    static HttpResponse json(int status, JsonRecord body) {
+        return HttpResponse.json(status, JsonCodec.PLAIN.bytes(body));
     }
 
     /** The DC/OS command line tells this from the 404 of a proxy by its text. */

@@ -1,10 +1,8 @@
 package io.slipway.services.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.client.ServiceReports;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The latest reply to a {@link Request}. */
@@ -46,37 +44,15 @@ public sealed interface Reply {
         FAILED
     }
 
-    /** The texts of a report {@code {"warnings":["..."]}}; empty if the node has given none. */
-    default Optional<List<String>> warnings() {
-        return texts("warnings");
+    /** Returns the report {@code warnings}; empty if the node has given none. */
+    default Optional<ServiceReports.Warnings> warnings() {
+        return report(ServiceReports.Warnings.class);
     }
 
-    /** A list of texts in a report; empty if the node has given no report. */
-    default Optional<List<String>> texts(String field) {
+    /** Returns the report in an answer; empty if the node has given none. */
+    default <T extends Record> Optional<T> report(Class<T> type) {
         return this instanceof Answer answer && answer.yes() && !answer.reason().isEmpty()
-                ? Optional.of(Json.parse(answer.reason())
-                        .path(field)
-                        .valueStream()
-                        .map(JsonNode::asText)
-                        .toList())
-                : Optional.empty();
-    }
-
-    /** Whether that report says that data is lost. */
-    default boolean isCritical() {
-        return this instanceof Answer answer
-                && warnings().isPresent()
-                && Json.parse(answer.reason()).path("critical").asBoolean();
-    }
-
-    /** A plan that a service needs, with the values for it. */
-    record DuePlan(String name, Map<String, String> parameters) {}
-
-    /** The field {@code plan} of that report. */
-    default Optional<DuePlan> duePlan() {
-        return this instanceof Answer answer && answer.yes() && !answer.reason().isEmpty()
-                ? Optional.ofNullable(Json.parse(answer.reason()).get("plan"))
-                        .map(plan -> JsonCodec.PLAIN.read(plan, DuePlan.class))
+                ? Optional.of(JsonCodec.PLAIN.read(Json.parse(answer.reason()), type))
                 : Optional.empty();
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.services.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.client.ServiceReports;
 import io.slipway.http.HttpError;
 import io.slipway.json.Json;
 import io.slipway.runtime.codes.ErrorCode;
@@ -65,7 +66,8 @@ public final class DeletionGate {
                         refuse("cannot find out what these settings delete: "
                                 + (reply instanceof Reply.Answer no ? no.reason() : reply));
                     }
-                    reply.texts("deletes")
+                    reply.report(ServiceReports.Deletions.class)
+                            .flatMap(ServiceReports.Deletions::deletes)
                             .filter(lines -> !lines.isEmpty())
                             .ifPresent(lines -> refuse("these settings delete " + String.join("; ", lines)));
                 });

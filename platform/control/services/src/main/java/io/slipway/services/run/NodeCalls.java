@@ -1,18 +1,20 @@
 package io.slipway.services.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import io.slipway.client.NodeOperations;
+import io.slipway.client.ServicePlan;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
-import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.services.plan.PlanMachine;
 import io.slipway.services.plan.Reply;
 import io.slipway.services.plan.ServiceState;
 import java.net.URI;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -37,11 +39,10 @@ public final class NodeCalls {
     }
 
     private static Reply answer(HttpResponse.Full response) {
-        JsonNode json = Json.parse(response.body());
-        String reason = json.path("reason").asText();
+        NodeOperations.Answer answer = JsonCodec.PLAIN.read(response.body(), NodeOperations.Answer.class);
         return response.status() == 200
-                ? new Reply.Answer(json.path("yes").asBoolean(), reason)
-                : new Reply.Unreachable(reason);
+                ? new Reply.Answer(answer.yes(), answer.reason())
+                : new Reply.Unreachable(answer.reason());
     }
 
     /**
@@ -53,10 +54,12 @@ public final class NodeCalls {
             return CompletableFuture.completedFuture(Reply.noCondition());
         }
         return send(node, HttpRequest.get(OPERATIONS)).thenApply(response -> {
-            JsonNode names = response.status() == 200
-                    ? Json.parse(response.body()).path("operations")
-                    : MissingNode.getInstance();
-            return names.isArray() && names.valueStream().map(JsonNode::asText).noneMatch(question::equals)
+            Optional<List<String>> names = response.status() == 200
+                    ? JsonCodec.PLAIN
+                            .read(response.body(), NodeOperations.Listing.class)
+                            .operations()
+                    : Optional.empty();
+            return names.isPresent() && !names.get().contains(question)
                     ? Reply.noCondition()
                     : new Reply.Unreachable("it responds to the question " + question + " with status 404; it has to"
                             + " answer, or to list its operations without that question at GET " + OPERATIONS);
@@ -80,7 +83,9 @@ public final class NodeCalls {
         return send(
                 node,
                 HttpRequest.json(
-                        "POST", OPERATIONS, Json.object().put("step", step).toString()));
+                        "POST",
+                        OPERATIONS,
+                        JsonCodec.PLAIN.tree(new NodeOperations.Start(step)).toString()));
     }
 
     private CompletableFuture<HttpResponse.Full> send(ServiceState.Node node, HttpRequest request) {
@@ -105,27 +110,30 @@ public final class NodeCalls {
                     0,
                     "");
         }
-        JsonNode json = Json.parse(response.body());
+
         if (response.status() >= 300) {
             boolean lasting = response.status() == 404;
             return new Reply.Operation(
                     lasting ? Reply.Status.FAILED : Reply.Status.WAITING,
-                    json.path("reason").asText(),
+                    JsonCodec.PLAIN
+                            .read(response.body(), NodeOperations.Failure.class)
+                            .reason(),
                     0,
                     0,
                     "");
         }
-        JsonNode progress = json.path("progress");
+        NodeOperations.Run run = JsonCodec.PLAIN.read(response.body(), NodeOperations.Run.class);
+        ServicePlan.Progress progress = run.progress().orElseGet(() -> new ServicePlan.Progress(0, 0, ""));
         return new Reply.Operation(
-                switch (json.path("status").asText()) {
+                switch (run.status()) {
                     case "RUNNING" -> Reply.Status.RUNNING;
                     case "COMPLETE" -> Reply.Status.COMPLETE;
                     default -> Reply.Status.FAILED;
                 },
-                json.path("result").asText(),
-                progress.path("done").asLong(),
-                progress.path("total").asLong(),
-                progress.path("unit").asText());
+                run.result(),
+                progress.done(),
+                progress.total(),
+                progress.unit());
     }
 
     private static Reply unreachable(Throwable failure) {

@@ -1,10 +1,10 @@
 package io.slipway.services.run;
 
+import io.slipway.client.ServiceReports;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.runtime.health.Problem;
 import io.slipway.services.plan.PlanRun;
-import io.slipway.services.plan.Reply;
 import io.slipway.services.plan.ServiceSpec;
 import io.slipway.services.plan.ServiceState;
 import java.time.Duration;
@@ -30,7 +30,9 @@ final class WarningWatch {
     private static final long PERIOD_NANOS = 5_000_000_000L;
     private static final Set<String> AUTOMATIC = Set.of("repair", "add-replicas");
     private static final int CAUSE_MAX = 500;
-    /** The least time between two starts of a plan, after a run that was complete, and after one that was stopped. */
+    /**
+     * The least time between two starts of a plan, after a run that was complete, and after one that was stopped.
+     */
     private static final Duration AFTER_SUCCESS = Duration.ofMinutes(5);
 
     private static final Duration AFTER_STOP = Duration.ofHours(6);
@@ -86,21 +88,21 @@ final class WarningWatch {
         boolean idle = runs.apply(app).stream().noneMatch(PlanRun::isActive);
         CompletableFuture<Report> asked = engine.state(app)
                 .thenApply(Optional::orElseThrow)
-                .thenCompose(state -> engine.report(state, "warnings", "")
-                        .thenApply(reply -> new Report(state, reply.warnings(), reply.isCritical(), reply.duePlan())));
+                .thenCompose(state ->
+                        engine.report(state, "warnings", "").thenApply(reply -> new Report(state, reply.warnings())));
         engine.onLoop(asked, (report, failure) -> {
             asking.remove(app);
-            if (failure == null) {
-                report.warnings().ifPresent(all -> note(report.state(), String.join("; ", all), report.critical()));
-                report.plan()
+            if (failure == null && report.found().isPresent()) {
+                ServiceReports.Warnings found = report.found().get();
+                note(report.state(), String.join("; ", found.warnings()), found.critical());
+                found.plan()
                         .filter(plan -> idle && !ranRecently(app, plan.name(), now))
                         .ifPresent(plan -> start(report.state(), plan));
             }
         });
     }
 
-    private record Report(
-            ServiceState state, Optional<List<String>> warnings, boolean critical, Optional<Reply.DuePlan> plan) {}
+    private record Report(ServiceState state, Optional<ServiceReports.Warnings> found) {}
 
     private boolean ranRecently(String app, String plan, Instant now) {
         return runs.apply(app).stream()
@@ -109,7 +111,7 @@ final class WarningWatch {
     }
 
     /** A node must not have other nodes restarted or deleted. After a refusal the warning stays. */
-    private void start(ServiceState state, Reply.DuePlan plan) {
+    private void start(ServiceState state, ServiceReports.DuePlan plan) {
         if (AUTOMATIC.contains(plan.name())) {
             var _ = engine.start(state, plan.name(), plan.parameters());
         }

@@ -1,8 +1,11 @@
 package io.slipway.universe.cassandra.cluster;
 
+import io.slipway.client.ServiceReports;
 import io.slipway.client.json.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -39,15 +42,12 @@ record Remedies(String service, boolean repairDue, int nodes, List<Replicas> key
             warnings.add("each node has the only copy of some rows; run 'slipway service " + service
                     + " plan start add-replicas -p keyspace=" + String.join(",", single) + "'");
         }
-        Json report = Json.object().with("warnings", Json.texts(warnings));
         if (!settled || !needPlan()) {
-            return report;
+            return ServiceReports.Warnings.of(warnings).json();
         }
-        Json values = repairDue ? Json.object() : Json.object().with("keyspace", String.join(",", growing()));
-        return report.with(
-                "plan",
-                Json.object()
-                        .with("name", repairDue ? "repair" : "add-replicas")
-                        .with("parameters", values));
+        var plan = repairDue
+                ? new ServiceReports.DuePlan("repair", Map.of())
+                : new ServiceReports.DuePlan("add-replicas", Map.of("keyspace", String.join(",", growing())));
+        return new ServiceReports.Warnings(false, warnings, Optional.empty(), Optional.of(plan)).json();
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.universe.edge.floating;
 
 import io.slipway.client.json.Json;
+import io.slipway.client.json.JsonRecord;
 import io.slipway.runtime.text.Cidr;
 import io.slipway.runtime.text.IpNetworks;
 import java.util.List;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
  * @param peers the hosts that its keepalived listens to; empty while it runs none
  * @param rivals the hosts that have told it that they have the address, if there are several
  */
-record Greeting(List<String> addresses, List<String> own, Phase phase, List<String> peers, List<String> rivals) {
+record Greeting(List<String> addresses, List<String> own, Phase phase, List<String> peers, List<String> rivals)
+        implements JsonRecord {
     /** What an instance has to do with the address. */
     enum Phase {
         /** Runs no keepalived. */
@@ -32,13 +34,7 @@ record Greeting(List<String> addresses, List<String> own, Phase phase, List<Stri
     /** Empty unless it is valid: its addresses go into commands and configurations. */
     static Optional<Greeting> read(String text) {
         try {
-            Json json = Json.parse(text);
-            Greeting read = new Greeting(
-                    json.get("addresses").texts(),
-                    json.get("own").texts(),
-                    Phase.valueOf(json.get("phase").text("")),
-                    json.get("peers").texts(),
-                    json.get("rivals").texts());
+            Greeting read = Json.parse(text).as(Greeting.class);
             boolean plain = Stream.concat(read.addresses.stream(), read.own.stream())
                     .allMatch(one -> !one.contains("/") && IpNetworks.plain(one).isPresent());
             return Optional.of(read)
@@ -52,13 +48,7 @@ record Greeting(List<String> addresses, List<String> own, Phase phase, List<Stri
     }
 
     String text() {
-        return Json.object()
-                .with("addresses", Json.texts(addresses))
-                .with("own", Json.texts(own))
-                .with("phase", phase.name())
-                .with("peers", Json.texts(peers))
-                .with("rivals", Json.texts(rivals))
-                .toString();
+        return json().toString();
     }
 
     /** The source of its VRRP packets. */

@@ -1,6 +1,6 @@
 package io.slipway.universe.edge.route;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.Balancers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,42 +47,35 @@ public record App(
     }
 
     /** Reads the versions of an app, the current one last. */
-    public static List<App> versions(Json json) {
-        List<Json> versions = json.get("versions").items();
-        return (versions.isEmpty() ? List.of(json) : versions)
+    public static List<App> versions(Balancers.App app) {
+        return (app.versions().isEmpty() ? List.of(app) : app.versions())
                 .stream().map(App::of).toList();
     }
 
-    private static App of(Json json) {
+    private static App of(Balancers.App app) {
         Map<String, String> labels = new TreeMap<>();
-        json.get("labels")
-                .fields()
-                .forEach((name, value) -> labels.put(name, value.text("").strip()));
+        app.labels().forEach((name, value) -> labels.put(name, value.strip()));
         return new App(
-                json.get("id").text(""),
-                json.get("configuredAt").text(""),
+                app.id(),
+                app.configuredAt(),
                 labels,
-                numbers(json.get("servicePorts")),
-                numbers(json.get("httpPortIndexes")),
-                Duration.ofSeconds(json.get("responseSeconds").number(10)),
-                Stream.concat(tasks(json, "endpoints", ""), tasks(json, "unreachable", UNREACHABLE))
+                app.servicePorts(),
+                app.httpPortIndexes(),
+                Duration.ofSeconds(app.responseSeconds()),
+                Stream.concat(tasks(app, app.endpoints(), ""), tasks(app, app.unreachable(), UNREACHABLE))
                         .toList());
     }
 
-    private static Stream<Task> tasks(Json app, String list, String statePrefix) {
-        return app.get(list).items().stream()
+    private static Stream<Task> tasks(Balancers.App app, List<Balancers.Task> tasks, String statePrefix) {
+        return tasks.stream()
                 .map(task -> new Task(
-                        task.get("task").text(""),
-                        task.get("host").text(""),
-                        numbers(task.get("ports")),
-                        statePrefix + task.get("state").text(""),
-                        (int) task.get("weight").number(100),
-                        task.get("address").text(""),
-                        numbers(app.get("containerPorts"))));
-    }
-
-    private static List<Integer> numbers(Json json) {
-        return json.items().stream().map(number -> (int) number.number(0)).toList();
+                        task.task(),
+                        task.host(),
+                        task.ports(),
+                        statePrefix + task.state(),
+                        task.weight(),
+                        task.address().orElse(""),
+                        app.containerPorts()));
     }
 
     /** Whether one of its ports asks for a login. */

@@ -1,6 +1,6 @@
 package io.slipway.universe.edge.route;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.Balancers;
 import io.slipway.runtime.files.Sha256;
 import java.util.List;
 import java.util.Map;
@@ -20,26 +20,24 @@ public record Grants(List<Secret> logins, Map<String, List<String>> teams, Strin
     /** A secret that a version of an app names, with its logins or with what is wrong. */
     public record Secret(String app, String configuredAt, String name, Route.Login login, String problem) {}
 
-    /** Reads the answer. */
-    public static Grants of(Json json) {
+    /** Takes those of the response. */
+    public static Grants of(Balancers.Grants response) {
         return new Grants(
-                json.get("logins").items().stream()
+                response.logins().stream()
                         .map(one -> new Secret(
-                                one.get("app").text(""),
-                                one.get("configuredAt").text(""),
-                                one.get("name").text(""),
-                                new Route.Login(digests(one.get("pairs")), digests(one.get("passwords"))),
-                                one.get("problem").text("")))
+                                one.app(),
+                                one.configuredAt(),
+                                one.name(),
+                                new Route.Login(digests(one.pairs()), digests(one.passwords())),
+                                one.problem()))
                         .toList(),
-                json.get("teams").items().stream()
-                        .collect(Collectors.toMap(
-                                team -> team.get("path").text(""),
-                                team -> team.get("hosts").texts())),
+                response.teams().stream()
+                        .collect(Collectors.toMap(Balancers.TeamHosts::path, Balancers.TeamHosts::hosts)),
                 "");
     }
 
-    private static List<String> digests(Json list) {
-        return list.texts().stream().filter(Sha256::isOne).toList();
+    private static List<String> digests(List<String> list) {
+        return list.stream().filter(Sha256::isOne).toList();
     }
 
     /** @throws IllegalArgumentException if nobody could log in; the version is then left out */
@@ -64,7 +62,9 @@ public record Grants(List<Secret> logins, Map<String, List<String>> teams, Strin
                 .findFirst();
     }
 
-    /** Whether a host is reserved for the team of an app. Apps outside teams are those of operators, and own all. */
+    /**
+     * Whether a host is reserved for the team of an app. Apps outside teams are those of operators, and own all.
+     */
     public boolean owns(String app, String host) {
         return lack.isEmpty()
                 && teamOf(app)

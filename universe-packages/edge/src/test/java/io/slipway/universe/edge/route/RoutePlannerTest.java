@@ -2,7 +2,9 @@ package io.slipway.universe.edge.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.client.Balancers;
 import io.slipway.client.json.Json;
+import io.slipway.testing.Responses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -80,11 +82,15 @@ class RoutePlannerTest {
 
     @Test
     void aPortWithoutAHostPortIsServedAtTheAddressOfItsContainer() {
-        Routes routes = planner.plan(NONE, App.versions(Json.parse("""
+        Routes routes = planner.plan(
+                NONE,
+                App.versions(
+                        Json.parse(Responses.complete("""
                 {"id": "/a", "labels": {"HAPROXY_GROUP": "external"}, "servicePorts": [1, 2], "containerPorts": [80, 81], "endpoints": [
-                 {"task": "a", "host": "h", "state": "READY", "ports": [-1, 31000], "address": "10.200.1.7"},
-                 {"task": "b", "host": "h", "state": "READY", "ports": [-1, 31001]}]}
-                """)), Grants.NONE);
+                 {"task": "a", "host": "h", "state": "READY", "weight": 100, "ports": [-1, 31000], "address": "10.200.1.7"},
+                 {"task": "b", "host": "h", "state": "READY", "weight": 100, "ports": [-1, 31001]}]}
+                """, Balancers.App.class)).as(Balancers.App.class)),
+                Grants.NONE);
 
         assertThat(routes.all())
                 .map(route -> route.servers().toString())

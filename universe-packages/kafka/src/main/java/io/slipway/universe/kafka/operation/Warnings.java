@@ -2,13 +2,14 @@ package io.slipway.universe.kafka.operation;
 
 import static io.slipway.universe.kafka.operation.KafkaAdmin.get;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.ServiceReports;
 import io.slipway.universe.kafka.disk.DiskReport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 
@@ -16,7 +17,7 @@ import org.apache.kafka.common.Node;
 final class Warnings {
     private Warnings() {}
 
-    /** {@code {"warnings":["..."],"notes":["..."]}}, one sentence each. Notes do not need to be acted on. */
+    /** Each warning and each note is one sentence. */
     static String report(Admin admin, List<String> ofNode) throws InterruptedException {
         List<String> warnings = new ArrayList<>(DiskReport.warnings(admin));
         warnings.addAll(ofNode);
@@ -26,9 +27,8 @@ final class Warnings {
         }
         List<String> notes = new ArrayList<>(Racks.notes(racks));
         ReplicaGrowth.fewer(admin, Math.min(3, racks.size())).ifPresent(notes::add);
-        return Json.object()
-                .with("warnings", Json.texts(warnings))
-                .with("notes", Json.texts(notes))
+        return new ServiceReports.Warnings(false, warnings, Optional.of(notes), Optional.empty())
+                .json()
                 .toString();
     }
 }

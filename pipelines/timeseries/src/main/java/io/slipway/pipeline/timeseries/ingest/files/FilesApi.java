@@ -65,7 +65,7 @@ public final class FilesApi implements Endpoint, AutoCloseable {
                 return Response.error(404, "there is no file " + id + "; upload it with POST " + PREFIX + "?name=NAME");
             }
             return switch (request.method() + " " + action) {
-                case "GET " -> Response.json(200, upload.fields());
+                case "GET " -> Response.json(200, upload.report());
                 case "POST " -> append(upload, request);
                 case "DELETE " -> delete(id, upload);
                 case "POST check" -> start(upload, new Options(request.query()), upload::check);
@@ -134,7 +134,7 @@ public final class FilesApi implements Endpoint, AutoCloseable {
         long bytes = upload.append(Long.parseLong(offset), request.body());
         return bytes < 0
                 ? Response.error(409, "the file is in use, or offset " + offset + " is beyond its end")
-                : Response.json(200, upload.fields());
+                : Response.json(200, upload.report());
     }
 
     private Response delete(String id, Upload upload) throws IOException {
@@ -150,7 +150,7 @@ public final class FilesApi implements Endpoint, AutoCloseable {
             return Response.error(409, "the file is being checked or loaded; wait until that has ended");
         }
         threads.execute(() -> work.accept(options));
-        return Response.json(202, upload.fields());
+        return Response.json(202, upload.report());
     }
 
     /** Ends work in progress and deletes all files. */

@@ -1,9 +1,10 @@
 package io.slipway.pipeline.timeseries.ingest.files;
 
+import io.slipway.client.Timeseries;
+import io.slipway.client.Timeseries.Question;
 import io.slipway.pipeline.timeseries.ingest.PointRemover;
 import io.slipway.pipeline.timeseries.ingest.PointWriter;
 import io.slipway.pipeline.timeseries.ingest.files.mapping.Options;
-import io.slipway.pipeline.timeseries.ingest.files.mapping.Question;
 import io.slipway.pipeline.timeseries.ingest.files.mapping.Summary;
 import io.slipway.pipeline.timeseries.ingest.files.mapping.TableException;
 import io.slipway.pipeline.timeseries.ingest.files.mapping.Understanding;
@@ -22,12 +23,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +118,9 @@ final class Upload {
         attempt(() -> isChecked(options, State.CHECKED));
     }
 
-    /** Checks the file unless that was done with the same options, and stores its points if there are no questions. */
+    /**
+     * Checks the file unless that was done with the same options, and stores its points if there are no questions.
+     */
     void load(Options options) {
         var writer = new PointWriter(store);
         attempt(() -> {
@@ -259,30 +263,25 @@ final class Upload {
         }
     }
 
-    /** The state as JSON. */
-    synchronized Map<String, Object> fields() {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("id", id);
-        fields.put("name", file.name());
-        fields.put("state", state.name().toLowerCase(Locale.ROOT));
-        fields.put("bytes", bytes);
-        fields.put("bytesRead", Math.min(bytes, bytesRead.get()));
-        fields.put("errors", errors);
-        if (state == State.UNLOADED) {
-            fields.put("deleted", deleted);
-        }
-        if (understanding != null) {
-            fields.putAll(understanding.fields());
-            List<Object> all = new ArrayList<>();
-            if (fields.get("remarks") instanceof List<?> before) {
-                all.addAll(before);
-            }
-            all.addAll(remarks);
-            fields.put("remarks", all);
-        }
-        fields.put("questions", questions.stream().map(Question::fields).toList());
-        fields.put("result", summary.fields());
-        return fields;
+    /** Returns its state for the API. */
+    synchronized Timeseries.Upload report() {
+        Optional<Understanding> known = Optional.ofNullable(understanding);
+        return new Timeseries.Upload(
+                id,
+                file.name(),
+                state.name().toLowerCase(Locale.ROOT),
+                bytes,
+                Math.min(bytes, bytesRead.get()),
+                errors,
+                state == State.UNLOADED ? Optional.of(deleted) : Optional.empty(),
+                known.map(Understanding::kind).orElse(""),
+                known.map(Understanding::described),
+                known.map(Understanding::options).orElse(Map.of()),
+                questions,
+                List.of(),
+                known.map(one ->
+                        Stream.concat(one.remarks().stream(), remarks.stream()).toList()),
+                summary.result());
     }
 
     /** Ends work in progress and deletes the file. */

@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.query.kairos;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.slipway.client.Timeseries;
 import io.slipway.pipeline.timeseries.http.Endpoint;
 import io.slipway.pipeline.timeseries.http.Request;
 import io.slipway.pipeline.timeseries.http.Response;
@@ -10,6 +11,7 @@ import io.slipway.pipeline.timeseries.model.Store;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** {@code GET} and {@code PUT /api/v1/layout?metric=NAME}: the {@link Layout} of a metric. Thread-safe. */
@@ -29,7 +31,7 @@ record LayoutApi(Store store) implements Endpoint {
         }
         try {
             return switch (request.method()) {
-                case "GET", "HEAD" -> Response.json(200, store.layouts().of(metric));
+                case "GET", "HEAD" -> response(store.layouts().of(metric));
                 case "PUT" -> set(metric, layout(request.body()));
                 default ->
                     Response.error(
@@ -59,6 +61,10 @@ record LayoutApi(Store store) implements Endpoint {
                             + " set the layout, and load the export");
         }
         store.setLayout(metric, layout);
-        return Response.json(200, layout);
+        return response(layout);
+    }
+
+    private static Response response(Layout layout) {
+        return Response.json(200, new Timeseries.Layout(layout.seriesTags(), Optional.ofNullable(layout.identity())));
     }
 }

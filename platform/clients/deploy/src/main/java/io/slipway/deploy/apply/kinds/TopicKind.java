@@ -1,7 +1,7 @@
 package io.slipway.deploy.apply.kinds;
 
+import io.slipway.client.Kafka;
 import io.slipway.client.json.Json;
-import io.slipway.definitions.DeployException;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import java.util.List;
@@ -19,23 +19,12 @@ final class TopicKind extends PartKind {
 
     @Override
     Map<String, Json> read(String service) {
-        List<Json> topics = client.service(service).report("topics", Map.of()).get("topics").items().stream()
-                .filter(topic -> !topic.get("internal").flag(false))
+        List<Json> topics = client.service(service).report("topics", Map.of(), Kafka.Topics.class).topics().stream()
+                .filter(topic -> !topic.internal())
+                .map(Kafka.Topic::json)
                 .toList();
         return byName(
                 topics, "name", topic -> only(topic, "partitions", "replicas").with(CONFIG, topic.get(CONFIG)));
-    }
-
-    /** Settings that are not known must not count as defaults, which may delete records. */
-    @Override
-    Json complete(String id, Json listed) {
-        if (!listed.get(CONFIG).isObject()) {
-            throw new DeployException(service(id)
-                    + " does not list the settings of its topics;"
-                    + " update it with 'slipway package update kafka --app-id "
-                    + service(id) + "'.");
-        }
-        return listed;
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.slipway.universe.discovery.operation;
 
+import io.slipway.client.ServiceReports;
 import io.slipway.client.json.Json;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The report by which a node says what a change would delete, so that the masters can ask the user first. */
@@ -24,9 +26,6 @@ public final class Deletions {
 
     /** Each text names an amount of data, such as {@code 12 records of the topic orders}. */
     public static String report(List<String> deletes, List<String> keeps) {
-        return Json.object()
-                .with("deletes", Json.texts(deletes))
-                .with("keeps", Json.texts(keeps))
-                .toString();
+        return new ServiceReports.Deletions(Optional.of(deletes), keeps).json().toString();
     }
 }

@@ -2,7 +2,9 @@ package io.slipway.universe.discovery.operation;
 
 import java.util.Map;
 
-/** One kind of work on a node, such as {@code cleanup}. Runs on a thread of its own, one at a time on each node. */
+/**
+ * One kind of work on a node, such as {@code cleanup}. Runs on a thread of its own, one at a time on each node.
+ */
 @FunctionalInterface
 public interface NodeOperation {
     /**

@@ -1,8 +1,11 @@
 package io.slipway.universe.discovery.operation;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.slipway.client.NodeOperations;
+import io.slipway.client.NodeOperations.Step;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
+import io.slipway.client.json.JsonRecord;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.universe.discovery.TaskConnection;
 import io.slipway.universe.discovery.health.HealthServer;
@@ -101,7 +104,7 @@ public final class OperationServer {
         }
     }
 
-    private record Answer(int status, Json body) {}
+    private record Answer(int status, JsonRecord body) {}
 
     private static void respond(HttpExchange exchange, Responder responder) throws IOException {
         Answer answer;
@@ -143,17 +146,15 @@ public final class OperationServer {
             return new Answer(405, problem("use GET, or POST " + PATH + " with {\"step\":\"ID\"}"));
         }
         if (path.equals(PATH)) {
-            Json names = Json.texts(List.copyOf(operations.all().keySet()));
             return new Answer(
                     200,
-                    Json.object()
-                            .with("operations", names)
-                            .with("running", operations.current().map(Json::of).orElse(Json.NULL)));
+                    new NodeOperations.Listing(
+                            Optional.of(List.copyOf(operations.all().keySet())), operations.current()));
         }
         String id = path.startsWith(PATH + "/") ? path.substring(PATH.length() + 1) : "";
         return operations
                 .find(id)
-                .map(run -> new Answer(200, run.json()))
+                .map(run -> new Answer(200, run.report()))
                 .orElseGet(() -> new Answer(404, problem("this process has not started a step '" + id + "'")));
     }
 
@@ -176,7 +177,7 @@ public final class OperationServer {
         try {
             return operations
                     .follow(step)
-                    .map(run -> new Answer(202, run.json()))
+                    .map(run -> new Answer(202, run.report()))
                     .orElseGet(() -> new Answer(
                             409,
                             problem("this node runs step '"
@@ -188,19 +189,19 @@ public final class OperationServer {
 
     private static String stepId(byte[] body) {
         try {
-            return Json.parse(body).get("step").text("");
+            return Json.parse(body).as(NodeOperations.Start.class).step();
         } catch (JsonException e) {
             return "";
         }
     }
 
-    private static Json problem(String reason) {
-        return Json.object().with("reason", reason);
+    private static NodeOperations.Failure problem(String reason) {
+        return new NodeOperations.Failure(reason);
     }
 
     private static void send(HttpExchange exchange, Answer answer) throws IOException {
         try (exchange) {
-            byte[] bytes = (answer.body() + "\n").getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = (answer.body().json() + "\n").getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(answer.status(), bytes.length);
             exchange.getResponseBody().write(bytes);

@@ -1,5 +1,6 @@
 package io.slipway.universe.discovery.operation;
 
+import io.slipway.client.NodeOperations.Step;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

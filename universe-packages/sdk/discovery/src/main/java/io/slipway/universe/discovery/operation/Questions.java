@@ -1,6 +1,6 @@
 package io.slipway.universe.discovery.operation;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.NodeOperations;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -36,9 +36,9 @@ final class Questions {
      * Asks the node.
      *
      * @param query values in the form {@code name=value&name=value}, of letters, digits, commas, dots and dashes
-     * @return {@code {"yes":true,"reason":"..."}}; empty if the node does not know the question
+     * @return empty if the node does not know the question
      */
-    Optional<Json> ask(String name, String query) throws InterruptedException {
+    Optional<NodeOperations.Answer> ask(String name, String query) throws InterruptedException {
         NodeOperation question = isQuestion(name) ? operations.get(name) : null;
         if (question == null) {
             return Optional.empty();
@@ -50,13 +50,10 @@ final class Questions {
             }
         }
         try {
-            return Optional.of(answer(true, question.run(parameters, (done, total, unit) -> {})));
+            return Optional.of(new NodeOperations.Answer(true, question.run(parameters, (done, total, unit) -> {})));
         } catch (RuntimeException | LinkageError e) {
-            return Optional.of(answer(false, Objects.requireNonNullElse(e.getMessage(), e.toString())));
+            return Optional.of(
+                    new NodeOperations.Answer(false, Objects.requireNonNullElse(e.getMessage(), e.toString())));
         }
-    }
-
-    private static Json answer(boolean yes, String reason) {
-        return Json.object().with("yes", yes).with("reason", reason);
     }
 }

@@ -1,6 +1,9 @@
 package io.slipway.universe.discovery.operation;
 
-import io.slipway.client.json.Json;
+import io.slipway.client.NodeOperations;
+import io.slipway.client.NodeOperations.Step;
+import io.slipway.client.ServicePlan;
+import java.util.Optional;
 
 /**
  * How far a node is with a step. Immutable.
@@ -34,16 +37,12 @@ record Run(String step, String operation, Status status, String result, long don
         return new Run(step, operation, status, result, nowDone, nowTotal, nowUnit);
     }
 
-    Json json() {
-        Json json = Json.object()
-                .with("step", step)
-                .with("operation", operation)
-                .with("status", status.name())
-                .with("result", result);
-        return unit.isEmpty()
-                ? json
-                : json.with(
-                        "progress",
-                        Json.object().with("done", done).with("total", total).with("unit", unit));
+    NodeOperations.Run report() {
+        return new NodeOperations.Run(
+                step,
+                operation,
+                status.name(),
+                result,
+                unit.isEmpty() ? Optional.empty() : Optional.of(new ServicePlan.Progress(done, total, unit)));
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.universe.discovery.operation;
 
+import io.slipway.client.NodeOperations.Step;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
 import io.slipway.http.HttpRequest;
@@ -36,7 +37,7 @@ interface StepSource {
                     throw new IllegalStateException(
                             "the cluster answers " + response.status() + " for step " + id + ": " + response.text());
                 }
-                return Optional.of(Step.of(Json.parse(response.body())));
+                return Optional.of(Json.parse(response.body()).as(Step.class));
             } catch (ExecutionException | TimeoutException | JsonException e) {
                 throw new IllegalStateException("cannot look up step " + id + " at the cluster: " + e, e);
             } catch (InterruptedException e) {

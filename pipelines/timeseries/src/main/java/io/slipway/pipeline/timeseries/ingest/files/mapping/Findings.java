@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.ingest.files.mapping;
 
+import io.slipway.client.Timeseries.Question;
 import java.util.ArrayList;
 import java.util.List;
 

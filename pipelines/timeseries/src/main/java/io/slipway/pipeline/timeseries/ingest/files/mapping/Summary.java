@@ -1,14 +1,14 @@
 package io.slipway.pipeline.timeseries.ingest.files.mapping;
 
+import io.slipway.client.Timeseries;
+import io.slipway.client.json.Json;
 import io.slipway.pipeline.timeseries.model.Point;
 import io.slipway.pipeline.timeseries.model.Series;
 import io.slipway.pipeline.timeseries.model.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -22,8 +22,8 @@ public final class Summary {
     private static final long DAY_MS = 86_400_000;
     private static final long YEAR_1973_MS = 100_000_000_000L;
 
-    private final List<Map<String, Object>> first = new ArrayList<>();
-    private final List<Map<String, Object>> rejections = new ArrayList<>();
+    private final List<Timeseries.Point> first = new ArrayList<>();
+    private final List<Timeseries.Rejection> rejections = new ArrayList<>();
 
     private final Set<Integer> series = new HashSet<>();
     private final Set<String> metrics = new TreeSet<>();
@@ -49,7 +49,7 @@ public final class Summary {
             future += point.atMs() > file.now().toEpochMilli() + DAY_MS ? 1 : 0;
             before1973 += file.hasEpochs() && point.atMs() >= 0 && point.atMs() < YEAR_1973_MS ? 1 : 0;
             if (first.size() < FIRST_POINTS) {
-                first.add(fields(point));
+                first.add(shown(point));
             }
             if (metrics.size() < SHOWN_METRICS) {
                 metrics.add(point.metric());
@@ -81,7 +81,7 @@ public final class Summary {
             firstInvalid = "line " + number + ": " + problem.getMessage();
         }
         if (rejections.size() < SHOWN_REJECTIONS) {
-            rejections.add(Map.of("line", number, "reason", String.valueOf(problem.getMessage())));
+            rejections.add(new Timeseries.Rejection(number, String.valueOf(problem.getMessage())));
         }
     }
 
@@ -116,25 +116,21 @@ public final class Summary {
     public synchronized String firstRejection() {
         return rejections.isEmpty()
                 ? ""
-                : "line " + rejections.get(0).get("line") + ": "
-                        + rejections.get(0).get("reason");
+                : "line " + rejections.get(0).line() + ": " + rejections.get(0).reason();
     }
 
-    /** All of this as JSON. */
-    public synchronized Map<String, Object> fields() {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("rows", rows);
-        fields.put("points", points());
-        fields.put("rejected", rejected);
-        fields.put("rejections", List.copyOf(rejections));
-        fields.put("metrics", List.copyOf(metrics));
-        fields.put("first", List.copyOf(first));
-        if (points > 0) {
-            fields.put("start", Instant.ofEpochMilli(startMs).toString());
-            fields.put("end", Instant.ofEpochMilli(endMs).toString());
-        }
-        fields.put("warnings", warnings());
-        return fields;
+    /** Returns the counts so far. */
+    public synchronized Timeseries.Result result() {
+        return new Timeseries.Result(
+                rows,
+                points(),
+                rejected,
+                List.copyOf(rejections),
+                List.copyOf(metrics),
+                List.copyOf(first),
+                points > 0 ? Instant.ofEpochMilli(startMs).toString() : "",
+                points > 0 ? Instant.ofEpochMilli(endMs).toString() : "",
+                warnings());
     }
 
     private List<String> warnings() {
@@ -156,13 +152,12 @@ public final class Summary {
         return warnings;
     }
 
-    private static Map<String, Object> fields(Point point) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("metric", point.metric());
-        fields.put("time", Instant.ofEpochMilli(point.atMs()).toString());
+    private static Timeseries.Point shown(Point point) {
         Value value = point.value();
-        fields.put("value", Double.isFinite(value.asDouble()) ? value.asDecimal() : value.text());
-        fields.put("tags", point.tags().values());
-        return fields;
+        return new Timeseries.Point(
+                point.metric(),
+                Instant.ofEpochMilli(point.atMs()).toString(),
+                Double.isFinite(value.asDouble()) ? Json.of(value.asDecimal()) : Json.of(value.text()),
+                point.tags().values());
     }
 }

@@ -1,11 +1,11 @@
 package io.slipway.pipeline.timeseries.ingest.files.mapping;
 
+import io.slipway.client.Timeseries;
+import io.slipway.client.Timeseries.Question;
 import io.slipway.pipeline.timeseries.model.Layouts;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -126,21 +126,26 @@ public final class Understanding {
         return questions;
     }
 
-    /** All of this as JSON. */
-    public Map<String, Object> fields() {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("kind", kind);
-        List<Object> described = new ArrayList<>();
-        for (Column column : columns) {
-            described.add(Map.of("name", column.name(), "use", use(column.name()), "examples", column.examples()));
-        }
-        fields.put("columns", described);
-        if (mapping != null) {
-            fields.put("options", mapping.options());
-        }
-        fields.put("questions", questions.stream().map(Question::fields).toList());
-        fields.put("remarks", remarks);
-        return fields;
+    /** Returns the format of the file, in words. */
+    public String kind() {
+        return kind;
+    }
+
+    /** Returns the columns with their uses. */
+    public List<Timeseries.Column> described() {
+        return columns.stream()
+                .map(column -> new Timeseries.Column(column.name(), use(column.name()), column.examples()))
+                .toList();
+    }
+
+    /** Returns the complete options; none while there are questions. */
+    public Map<String, String> options() {
+        return mapping == null ? Map.of() : mapping.options();
+    }
+
+    /** Returns what is unusual about the file. */
+    public List<String> remarks() {
+        return remarks;
     }
 
     private String use(String column) {

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.ingest.kafka.letters;
 
+import io.slipway.client.Timeseries;
 import io.slipway.pipeline.timeseries.http.Endpoint;
 import io.slipway.pipeline.timeseries.http.Request;
 import io.slipway.pipeline.timeseries.http.Response;
@@ -19,7 +20,6 @@ import io.slipway.pipeline.timeseries.storage.cassandra.WatchTables;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -41,20 +41,6 @@ public final class LettersApi implements Endpoint {
     private final Store store;
     private final WatchTables marks;
     private final @Nullable MessageMapper mapper;
-
-    record Listing(long open, String until, List<Shown> deadLetters) {}
-
-    record Shown(long timestamp, String program, String origin, String reason, String text) {
-        static Shown of(Letter letter) {
-            String text = letter.value() == null ? "" : new String(letter.value(), StandardCharsets.UTF_8);
-            return new Shown(
-                    letter.timestamp(),
-                    letter.program(),
-                    letter.origin(),
-                    letter.reason(),
-                    text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "..." : text);
-        }
-    }
 
     /** @param mapper one that nobody else uses; null if messages are points */
     public LettersApi(TopicAddress topics, Store store, WatchTables marks, @Nullable MessageMapper mapper) {
@@ -98,19 +84,30 @@ public final class LettersApi implements Endpoint {
         return Integer.parseInt(last);
     }
 
-    private static Listing list(OpenLetters letters, int last) {
-        Comparator<Shown> order = Comparator.comparingLong(Shown::timestamp).thenComparing(Shown::origin);
+    private static Timeseries.OpenLetters list(OpenLetters letters, int last) {
+        Comparator<Timeseries.Letter> order =
+                Comparator.comparingLong(Timeseries.Letter::timestamp).thenComparing(Timeseries.Letter::origin);
         var newest = new PriorityQueue<>(order);
         letters.readLast(last, letter -> {
-            newest.add(Shown.of(letter));
+            newest.add(shown(letter));
             if (newest.size() > last) {
                 newest.remove();
             }
         });
-        return new Listing(
+        return new Timeseries.OpenLetters(
                 letters.count(),
                 letters.end(),
                 newest.stream().sorted(order.reversed()).toList());
+    }
+
+    private static Timeseries.Letter shown(Letter letter) {
+        String text = letter.value() == null ? "" : new String(letter.value(), StandardCharsets.UTF_8);
+        return new Timeseries.Letter(
+                letter.timestamp(),
+                letter.program(),
+                letter.origin(),
+                letter.reason(),
+                text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "..." : text);
     }
 
     private Response replay(OpenLetters letters, Request request) {
@@ -123,7 +120,7 @@ public final class LettersApi implements Endpoint {
     private static Response dismiss(OpenLetters letters) {
         long count = letters.count();
         letters.dismiss();
-        return Response.json(200, Map.of("dismissed", count));
+        return Response.json(200, new Timeseries.Dismissed(count));
     }
 
     private List<Point> points(byte @Nullable [] message) {

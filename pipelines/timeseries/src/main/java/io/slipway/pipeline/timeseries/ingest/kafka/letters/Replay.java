@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.ingest.kafka.letters;
 
+import io.slipway.client.Timeseries;
 import io.slipway.pipeline.timeseries.ingest.kafka.Letter;
 import io.slipway.pipeline.timeseries.model.Bucket;
 import io.slipway.pipeline.timeseries.model.Layouts;
@@ -53,15 +54,6 @@ final class Replay {
 
     private record Place(String metric, Bucket bucket) {}
 
-    /**
-     * The result, in letters.
-     *
-     * @param failed those that still cannot be used
-     * @param conflicts those whose point is stored with another value
-     * @param left those that the next request has to replay
-     */
-    record Outcome(int stored, int failed, int conflicts, long left) {}
-
     /** @param mapping throws {@link IllegalArgumentException} with the reason why a message does not fit */
     Replay(Store store, Function<byte @Nullable [], List<Point>> mapping, boolean overwrite) {
         this.store = store;
@@ -96,8 +88,8 @@ final class Replay {
                 .toList();
     }
 
-    Outcome outcome(long left) {
-        return new Outcome(handled - reasons.size(), reasons.size() - conflicts, conflicts, left);
+    Timeseries.Replayed outcome(long left) {
+        return new Timeseries.Replayed(handled - reasons.size(), reasons.size() - conflicts, conflicts, left);
     }
 
     private void add(Letter letter, int index, Layouts layouts) {

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
+import io.slipway.client.Timeseries.Question;
 import io.slipway.pipeline.timeseries.model.Layouts;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -70,7 +71,7 @@ class LosslessLoadTest extends UserFileFixture {
                 .as("equal events are two")
                 .isEqualTo("duplicates");
         points(content, "duplicates=last");
-        assertThat(summary.fields()).containsEntry("points", 1L);
+        assertThat(summary.result().points()).isEqualTo(1L);
     }
 
     @Test
@@ -101,7 +102,9 @@ class LosslessLoadTest extends UserFileFixture {
 
         assertThat(points("metric,time,value\n" + rows, ""))
                 .containsExactly("m{} 2026-01-01T00:00:00Z NaN", "m{} 2026-01-02T00:00:00Z -Infinity");
-        assertThat(summary.fields().get("first")).asString().contains("value=NaN", "value=-Inf");
+        assertThat(summary.result().first())
+                .map(point -> point.value().text(""))
+                .containsExactly("NaN", "-Inf");
         assertThat(points("metric,time,value,s\nm,2026-01-01T00:00:00Z,1,\nm,2026-01-01T00:00:00Z,+Inf,a\n", ""))
                 .containsExactly("m{} 2026-01-01T00:00:00Z 1", "m{s=a} 2026-01-01T00:00:00Z Infinity");
     }

@@ -2,6 +2,7 @@ package io.slipway.pipeline.timeseries.ingest.files.mapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.client.Timeseries.Question;
 import io.slipway.pipeline.timeseries.model.Layouts;
 import io.slipway.pipeline.timeseries.model.Point;
 import java.io.IOException;

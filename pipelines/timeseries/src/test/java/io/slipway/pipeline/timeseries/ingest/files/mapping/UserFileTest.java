@@ -3,13 +3,13 @@ package io.slipway.pipeline.timeseries.ingest.files.mapping;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.client.Timeseries.Question;
 import io.slipway.pipeline.timeseries.model.Layouts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -109,8 +109,7 @@ class UserFileTest extends UserFileFixture {
         assertThat(points(content, "zone=UTC")).containsExactly("power{file=power.csv} 2015-10-18T22:50:00Z 1");
         assertThat(file(content.getBytes(StandardCharsets.UTF_8))
                         .understand(options("zone=UTC"), NOW, Layouts.DEFAULTS)
-                        .fields()
-                        .get("options"))
+                        .options())
                 .asString()
                 .contains("time-format=" + format + ",");
     }
@@ -300,21 +299,16 @@ class UserFileTest extends UserFileFixture {
     void warnsAboutPointsThatReplaceEachOther() throws IOException {
         points("time,kw\n2024-01-31T00:00Z,1\n2024-01-31T00:00Z,2\n", "");
 
-        assertThat(summary.fields().get("warnings")).asString().contains("1 points are not counted");
+        assertThat(summary.result().warnings()).asString().contains("1 points are not counted");
     }
 
     @Test
     void optionsOfAnUnderstandingGiveTheSamePoints() throws IOException {
         UserFile file = file(POWER.getBytes(StandardCharsets.UTF_8));
-        var found = (Map<?, ?>) file.understand(options("zone=UTC"), NOW, Layouts.DEFAULTS)
-                .fields()
-                .get("options");
-        var explicit = new TreeMap<String, String>();
-        found.forEach((name, value) -> explicit.put(String.valueOf(name), String.valueOf(value)));
+        var found = file.understand(options("zone=UTC"), NOW, Layouts.DEFAULTS).options();
+        var explicit = new TreeMap<>(found);
 
-        assertThat(file.understand(new Options(explicit), NOW, Layouts.DEFAULTS)
-                        .fields()
-                        .get("options"))
+        assertThat(file.understand(new Options(explicit), NOW, Layouts.DEFAULTS).options())
                 .isEqualTo(found);
     }
 
@@ -399,10 +393,9 @@ class UserFileTest extends UserFileFixture {
 
         assertThat(points).hasSize(count).last().asString().contains(last);
         assertThat(rejection()).isEmpty();
-        var shown = (Map<?, ?>) file(content.getBytes(StandardCharsets.UTF_8))
+        var shown = file(content.getBytes(StandardCharsets.UTF_8))
                 .understand(options("zone=UTC; first-year=2000"), NOW, Layouts.DEFAULTS)
-                .fields()
-                .get("options");
+                .options();
         assertThat(points(
                         content, shown.entrySet().stream().map(Object::toString).collect(Collectors.joining("; "))))
                 .isEqualTo(points);
@@ -439,10 +432,7 @@ class UserFileTest extends UserFileFixture {
     void warnsOfTheFutureButNotOfOldDates() throws IOException {
         points("date,v\n1958-03-01,1\n1971-01-01,1\n2020-01-01,1\n2034-01-01,1\n", "zone=UTC");
 
-        assertThat((List<?>) summary.fields().get("warnings"))
-                .singleElement()
-                .asString()
-                .startsWith("1 points are in the future");
+        assertThat(summary.result().warnings()).singleElement().asString().startsWith("1 points are in the future");
     }
 
     @Test
