@@ -117,6 +117,7 @@ final class RoleQuotas {
 
     private Consumption used() {
         Consumption used = new Consumption();
+        state.agents.registered().forEach(agent -> used.addClaims(state.total(agent.info())));
         state.frameworks
                 .all()
                 .forEach(framework -> state.tasks.present(framework.id()).forEach(used::addTask));

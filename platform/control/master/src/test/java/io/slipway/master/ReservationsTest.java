@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.master.testing.Bench;
 import io.slipway.master.testing.FakeAgent;
 import io.slipway.master.testing.FakeFramework;
+import io.slipway.master.view.Consumption;
 import io.slipway.master.view.ConversionResult;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.Call;
@@ -207,6 +208,23 @@ class ReservationsTest {
         byOperator(new Conversion(
                 Conversion.Type.SHRINK_VOLUME, volume("v", reserved("disk:25")), Resources.parse("disk:1"), null));
         assertThat(total().ofRole("db")).isEqualTo(reserved("disk:6").plus(volume("v", reserved("disk:24"))));
+    }
+
+    @Test
+    void aClaimCountsOnceForItsRoleWithAndWithoutATask() {
+        Traits.Claim claim = new Traits.Claim(framework.id().value(), "db", "one");
+        Resources claimed = Resources.parse("cpus:1;disk:10").map(one -> one.with(Traits.NONE.withClaim(claim)));
+        accept(new Conversion(Conversion.Type.RESERVE, claimed));
+        assertThat(consumed()).isEqualTo(Resources.parse("cpus:1;disk:10"));
+
+        accept(new Call.Operation.Launch(List.of(task("t", claimed.plus(Resources.parse("mem:64"))))));
+        assertThat(consumed()).isEqualTo(Resources.parse("cpus:1;mem:64;disk:10"));
+    }
+
+    private Resources consumed() {
+        CompletableFuture<MasterView> view = bench.master.view();
+        bench.time.settle();
+        return Consumption.of(view.join()).of("db");
     }
 
     @Test

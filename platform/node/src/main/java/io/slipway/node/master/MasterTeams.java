@@ -41,8 +41,7 @@ record MasterTeams(Master master, Scheduler scheduler, Jobs jobs, TeamDisks disk
         return scheduler
                 .groupsWithVolumes()
                 .thenCompose(stored -> master.view().thenCombineAsync(jobs.read(), (view, state) -> {
-                    Consumption used = new Consumption();
-                    view.frameworks().forEach(framework -> framework.charged().forEach(used::addTask));
+                    Consumption used = Consumption.of(view);
                     return new Inventory(
                             stored.root(),
                             state.jobs().values().stream()

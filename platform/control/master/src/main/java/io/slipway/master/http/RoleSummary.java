@@ -42,7 +42,7 @@ record RoleSummary(
         Map<String, ResourceSum> allocated = new HashMap<>();
         Map<String, ResourceSum> offered = new HashMap<>();
         Map<String, ResourceSum> reserved = new HashMap<>();
-        Consumption consumed = new Consumption();
+        Consumption consumed = Consumption.of(view);
         members.put(Resources.UNRESERVED, new TreeSet<>());
         view.quotas().keySet().forEach(role -> members.put(role, new TreeSet<>()));
         for (AgentView agent : view.agents()) {
@@ -58,7 +58,7 @@ record RoleSummary(
                 members.computeIfAbsent(role, unused -> new TreeSet<>()).add(framework.id());
             }
             for (Task task : framework.charged()) {
-                consumed.addTask(task);
+
                 if (!task.state().terminal()) {
                     members.computeIfAbsent(task.info().role(), unused -> new TreeSet<>())
                             .add(framework.id());
