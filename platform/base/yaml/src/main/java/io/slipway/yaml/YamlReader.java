@@ -29,7 +29,9 @@ import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/** Parses one YAML document, and expands its aliases and merge keys. It refuses what would be misread silently. */
+/**
+ * Parses one YAML document, and expands its aliases and merge keys. It refuses what would be misread silently.
+ */
 public final class YamlReader {
     private static final int DEPTH_MAX = 100;
     private static final int TABS_MAX = 200;
@@ -67,7 +69,9 @@ public final class YamlReader {
         });
     }
 
-    /** Reads the document for a caller that collects errors. Of a name that is given twice, the last value counts. */
+    /**
+     * Reads the document for a caller that collects errors. Of a name that is given twice, the last value counts.
+     */
     public static Yaml read(SourceText text, Consumer<TextException> duplicates) {
         return read(text, Set.of(), TABS_MAX, duplicates);
     }
@@ -186,6 +190,11 @@ public final class YamlReader {
             throw place(node).wrong(value + " has typographic quotes; write \" or '");
         }
         return value;
+    }
+
+    /** Returns whether a value is refused unless it has quotes. */
+    static boolean needsQuotes(String value) {
+        return ODD_SPACE.matcher(value).find() || CURLY.matcher(value).matches();
     }
 
     private Map<String, Yaml> fields(MappingNode map, int depth) {

@@ -28,7 +28,9 @@ public final class YamlWriter {
                 return super.representScalar(
                         tag,
                         tag.equals(Tag.FLOAT) ? new BigDecimal(text).toPlainString() : text,
-                        RISKY.matcher(text).find() ? DumperOptions.ScalarStyle.DOUBLE_QUOTED : style);
+                        RISKY.matcher(text).find() || YamlReader.needsQuotes(text)
+                                ? DumperOptions.ScalarStyle.DOUBLE_QUOTED
+                                : style);
             }
         };
         return new org.yaml.snakeyaml.Yaml(quoting, options).dump(value);

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
+import io.slipway.runtime.text.TextReader;
 import io.slipway.testing.SlowTest;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class YamlTest {
     private static Yaml read(String text) {
@@ -86,5 +89,17 @@ class YamlTest {
         Yaml document = read("id: a\nchecks:\n  - path: /\n  - path: /\n    port: 1");
         assertThat(YamlJson.place(document, "/checks(1)/port").line()).isEqualTo(5);
         assertThat(YamlJson.place(document, "/checks(0)/port").line()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\ufeffk=1", "z\u00a0", "\u200bz", "\u3000z", "-\u00a0z", "\u201az\u201a"})
+    void readsWhatItHasWritten(String value) {
+        String written = YamlWriter.write(Map.of("key", value));
+
+        assertThat(YamlReader.read(new TextReader().read("a.yaml", written.getBytes(StandardCharsets.UTF_8)))
+                        .fields()
+                        .get("key")
+                        .text())
+                .isEqualTo(value);
     }
 }
