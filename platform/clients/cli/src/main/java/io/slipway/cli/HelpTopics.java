@@ -29,7 +29,9 @@ record HelpTopics(Context context, Path folder) {
         return new HelpTopics(context, Path.of(System.getProperty("slipway.dist", "."), "manual", "text"));
     }
 
-    /** Returns the exit code. The topic may also be written as messages name it: {@code docs/cluster/install.md}. */
+    /**
+     * Returns the exit code. The topic may also be written as messages name it: {@code docs/cluster/install.md}.
+     */
     int show(String topic) {
         String word = topic.toLowerCase(Locale.ROOT).strip().replaceAll("^/?docs/|\\.(md|html)(#.*)?$", "");
         try {
@@ -37,7 +39,7 @@ record HelpTopics(Context context, Path folder) {
             String plain = word.replace(' ', '-');
             String name = find(plain, names);
             if (name == null) {
-                return failed(CommandException.usage(unknown(topic)));
+                return search(topic);
             }
             print(folder.resolve(name + ".txt"));
             return 0;
@@ -80,16 +82,21 @@ record HelpTopics(Context context, Path folder) {
         return names;
     }
 
-    private String unknown(String topic) throws IOException {
+    /** Several words are a question, and one word is a wrong name. */
+    private int search(String topic) throws IOException {
         String best = new SearchIndex(Files.readString(folder.resolve("search-index")))
                 .search(topic).stream()
                         .limit(SUGGESTIONS)
                         .map(section ->
                                 "\n  %-28s %s".formatted(section.address().replaceFirst("#.*", ""), section.title()))
                         .collect(Collectors.joining());
-        return "there is no command or topic '" + topic + "'."
+        if (!best.isEmpty() && topic.strip().contains(" ")) {
+            context.terminal().line("These sections fit best; 'slipway help TOPIC' shows one:" + best);
+            return 0;
+        }
+        return failed(CommandException.usage("there is no command or topic '" + topic + "'."
                 + (best.isEmpty() ? " " : " These topics have a section that fits:" + best + "\n")
-                + "'slipway help topics' lists all topics, and 'slipway help' all commands.";
+                + "'slipway help topics' lists all topics, and 'slipway help' all commands."));
     }
 
     private void print(Path text) throws IOException {

@@ -41,13 +41,19 @@ class HelpTopicsTest {
     }
 
     @Test
-    void anUnknownTopicIsAnErrorThatNamesTheBestSectionsFirst() {
-        CommandRun unknown = help("readiness check");
+    void aQuestionListsTheBestSectionsFirst() {
+        CommandRun found = help("readiness check");
+
+        assertThat(found.exitCode()).isZero();
+        assertThat(found.out()).containsPattern("\n  checks +Wait until it is ready\n  reference/apps +Fields\n");
+    }
+
+    @Test
+    void anUnknownTopicIsAnError() {
+        CommandRun unknown = help("readiness");
 
         assertThat(unknown.exitCode()).isEqualTo(2);
-        assertThat(unknown.err())
-                .contains("'readiness check'")
-                .containsPattern("\n  checks +Wait until it is ready\n  reference/apps +Fields\n");
+        assertThat(unknown.err()).contains("'readiness'", "Wait until it is ready");
         assertThat(help("../names").exitCode()).isEqualTo(2);
     }
 

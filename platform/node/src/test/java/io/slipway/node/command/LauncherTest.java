@@ -272,6 +272,13 @@ class LauncherTest {
                 .allMatch(verb -> run(jdk, "master " + verb).orFail().contains("/lib/client/* "));
     }
 
+    @Test
+    void aQuestionThatBeginsWithACommandIsLookedUpInTheManual() throws IOException {
+        assertThat(run(jdk("jdk", "25").toString(), "help 'app does not start'").orFail())
+                .contains("help app does not start")
+                .doesNotContain("/lib/client/* ");
+    }
+
     private Commands.Outcome run(String javaHome, String command) {
         return Commands.attempt(
                 List.of("sh", "-c", "sh \"$0\" " + command, launcher.toString()),
