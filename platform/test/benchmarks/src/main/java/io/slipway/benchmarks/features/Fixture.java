@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The content of a cluster. Each team has a user, 25 apps without instances in three versions, five secrets, and five
- * jobs, of which one has run five times. Every other team has an app with a volume.
+ * The content of a cluster. Each team has a user, 25 apps without instances in three versions, five secrets and five
+ * jobs. In the first 200 teams, one job has run five times, and every other team has an app with a volume.
  */
 enum Fixture {
     SMALL(2),
@@ -25,6 +25,7 @@ enum Fixture {
     private static final int APPS = 25;
     private static final int VERSIONS = 3;
     private static final int JOBS = 5;
+    private static final int TEAMS_WITH_TASKS = 200;
     private static final int TEAMS_PER_REQUEST = 20;
     private static final int LOG_LINES_PER_TEAM = 1000;
 
@@ -75,7 +76,7 @@ enum Fixture {
                 cluster.send("PUT", "/secrets/v1/secret/default/team" + team + "/s" + i, secret);
                 cluster.send("POST", "/v0/scheduled-jobs", job(team, i));
             }
-            for (int i = 0; i < JOBS; i++) {
+            for (int i = 0; i < JOBS && team < TEAMS_WITH_TASKS; i++) {
                 cluster.send("POST", "/v1/jobs/team" + team + ".job0/runs", "{}");
             }
         }
@@ -86,7 +87,7 @@ enum Fixture {
             deploy(cluster, List.of(web(teams * LOG_LINES_PER_TEAM, version)));
         }
         // The databases are stopped once they have written, so that a run starts few processes.
-        for (int first = 0; first < teams; first += TEAMS_PER_REQUEST) {
+        for (int first = 0; first < Math.min(teams, TEAMS_WITH_TASKS); first += TEAMS_PER_REQUEST) {
             List<Integer> owners =
                     batch(first).filter(team -> team % 2 == 0).boxed().toList();
             deploy(cluster, owners.stream().map(DATABASE::formatted).toList());
@@ -98,7 +99,7 @@ enum Fixture {
         }
         cluster.send("POST", "/v2/pods", POD);
         cluster.awaitEmpty("/v2/deployments");
-        cluster.awaitEmpty("/v1/jobs/team" + (teams - 1) + ".job0/runs");
+        cluster.awaitEmpty("/v1/jobs/team" + (Math.min(teams, TEAMS_WITH_TASKS) - 1) + ".job0/runs");
     }
 
     /** Waits until the tasks run, and returns the values of the variables in the catalogs. */
