@@ -14,7 +14,6 @@ import io.slipway.runtime.text.Format;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
 import io.slipway.runtime.time.Clock;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -88,7 +87,7 @@ record ClusterFile(Path path, InventoryReader.Reading reading) {
         return inventory.certificate().map(certificate -> {
             NodeTls.Given given = given(certificate, home);
             try {
-                String chain = Files.readString(given.certificate());
+                String chain = new TextReader().read(given.certificate()).text();
                 List<String> names = CertificateNames.hosts(
                                 Pem.certificates(chain).get(0))
                         .stream()
@@ -96,9 +95,12 @@ record ClusterFile(Path path, InventoryReader.Reading reading) {
                         .toList();
                 return new Secrets.FrontDoor(
                         new Secrets.TlsFile("front-door.pem", chain, false),
-                        new Secrets.TlsFile("front-door.key", Files.readString(given.key()), true),
+                        new Secrets.TlsFile(
+                                "front-door.key",
+                                new TextReader().read(given.key()).text(),
+                                true),
                         names);
-            } catch (IOException | GeneralSecurityException e) {
+            } catch (TextException | GeneralSecurityException e) {
                 throw CommandException.usage("tls-certificate: " + given.certificate() + " " + e.getMessage());
             }
         });

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AuthTest {
     private static final String LOGIN = "POST /acs/api/v1/auth/login";
@@ -111,6 +114,26 @@ class AuthTest {
         run("", "app", "list");
 
         assertThat(shown()).isEqualTo("token=x.y.z");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void aTokenFileFromWindowsGivesTheSameToken(String encoding) throws IOException {
+        Path file = Files.writeString(home.resolve("token.txt"), "\ufeffx.y.z\r\n", Charset.forName(encoding));
+
+        run("", "app", "list", "--url", door.url(), "--token-file", file.toString());
+
+        assertThat(shown()).isEqualTo("token=x.y.z");
+    }
+
+    @Test
+    void aByteOrderMarkIsNoPartOfAPassword() {
+        run("\ufeffpassword-long-1\r\n", "auth", "user", "add", "fay", "--password-stdin", "--url", door.url());
+
+        assertThat(door.bodies("PUT /acs/api/v1/users/fay"))
+                .singleElement()
+                .asString()
+                .contains("\"password\":\"password-long-1\"");
     }
 
     @Test

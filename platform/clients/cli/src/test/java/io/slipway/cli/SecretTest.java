@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.http.HttpResponse;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretTest {
     private static final String ONE = "/secrets/v1/secret/default/shop/db";
@@ -31,6 +34,17 @@ class SecretTest {
 
         assertThat(door.bodies("PUT " + ONE))
                 .containsExactly("{\"value\":\"one\"}", "{\"value\":\"BEGIN\\nEND\\n\"}", "{\"value\":\"two\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aFileFromWindowsGivesTheSameValue(String encoding, @TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("password.txt"), "\ufeffs\u00e9same\r\n", Charset.forName(encoding));
+
+        CommandRun.of(door, "secret", "create", "shop/db", "--value-file", file.toString());
+
+        assertThat(door.bodies("PUT " + ONE)).containsExactly("{\"value\":\"s\u00e9same\"}");
     }
 
     @Test

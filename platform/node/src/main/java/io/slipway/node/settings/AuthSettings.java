@@ -12,6 +12,8 @@ import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.runtime.config.Problems;
 import io.slipway.runtime.config.Values;
+import io.slipway.runtime.text.TextException;
+import io.slipway.runtime.text.TextReader;
 import io.slipway.settings.MasterKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,8 +73,11 @@ final class AuthSettings {
                 problems.add("initial-admin-file = " + file + ": expected one line UID:HASH, got a longer file");
                 return Optional.empty();
             }
-            text = Files.readString(file, StandardCharsets.UTF_8).strip();
+            text = new TextReader().read(file).text().strip();
         } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (TextException e) {
+            problems.add("initial-admin-file = " + e.getMessage());
             return Optional.empty();
         } catch (IOException e) {
             problems.add("initial-admin-file = " + file + " cannot be read: " + Home.describe(e));

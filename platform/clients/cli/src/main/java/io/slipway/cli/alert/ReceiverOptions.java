@@ -4,9 +4,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Alerts;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import io.slipway.runtime.text.TextReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,15 +87,9 @@ final class ReceiverOptions {
     }
 
     private static Optional<String> read(Context context, @Nullable Path file) {
-        if (file == null) {
-            return Optional.empty();
-        }
-        try {
-            byte[] bytes = file.toString().equals("-") ? context.in().readAllBytes() : Files.readAllBytes(file);
-            return Optional.of(new String(bytes, StandardCharsets.UTF_8).strip());
-        } catch (IOException e) {
-            throw CommandException.usage(
-                    Files.exists(file) ? "cannot read " + file + ": " + e : "there is no file " + file);
-        }
+        TextReader reader = new TextReader();
+        return Optional.ofNullable(file)
+                .map(one -> one.toString().equals("-") ? reader.read("standard input", context.in()) : reader.read(one))
+                .map(read -> read.text().strip());
     }
 }

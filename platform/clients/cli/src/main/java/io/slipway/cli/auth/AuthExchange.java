@@ -1,11 +1,9 @@
 package io.slipway.cli.auth;
 
-import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Auth;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.slipway.runtime.text.TextReader;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,10 +52,10 @@ final class AuthExchange extends ApiCommand {
     private String idToken() {
         String given = context().environment().getOrDefault("SLIPWAY_ID_TOKEN", "");
         String file = context().environment().getOrDefault("SLIPWAY_IDENTITY_FILE", "");
-        try {
-            return !given.isEmpty() ? given : file.isEmpty() ? context().line() : Files.readString(Path.of(file));
-        } catch (IOException e) {
-            throw new CommandException("cannot read " + file + ", which SLIPWAY_IDENTITY_FILE names: " + e);
-        }
+        return !given.isEmpty()
+                ? given
+                : file.isEmpty()
+                        ? context().line()
+                        : new TextReader().read(Path.of(file)).text();
     }
 }

@@ -6,8 +6,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Auth;
 import io.slipway.client.Master;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.slipway.runtime.text.TextReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -173,10 +172,6 @@ final class SsoSet extends ApiCommand {
     }
 
     private static String read(Path file) {
-        try {
-            return Files.readString(file).strip();
-        } catch (IOException e) {
-            throw new CommandException("cannot read " + file + ": " + e);
-        }
+        return new TextReader().read(file).text().strip();
     }
 }

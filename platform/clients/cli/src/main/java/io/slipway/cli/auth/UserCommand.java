@@ -5,8 +5,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.slipway.runtime.text.TextReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -121,11 +120,7 @@ final class UserCommand {
         }
 
         private static String read(Path file) {
-            try {
-                return Files.readString(file);
-            } catch (IOException e) {
-                throw new CommandException("cannot read the key " + file + ": " + e);
-            }
+            return new TextReader().read(file).text();
         }
     }
 

@@ -13,9 +13,8 @@ import io.slipway.deploy.watch.RequestErrors;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.LearningTransport;
 import io.slipway.runtime.pem.Pem;
-import java.io.IOException;
+import io.slipway.runtime.text.TextReader;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -146,11 +145,7 @@ final class ClusterAdd implements Runnable {
     }
 
     private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new CommandException("cannot read the certificate " + file + ": " + e);
-        }
+        return new TextReader().read(file).text();
     }
 
     /** Checks that the cluster responds with a certificate from this authority. Returns its masters. */

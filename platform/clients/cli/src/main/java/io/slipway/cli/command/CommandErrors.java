@@ -4,6 +4,7 @@ import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
+import io.slipway.runtime.text.TextException;
 import java.util.List;
 import java.util.Map;
 
@@ -42,7 +43,9 @@ public final class CommandErrors {
         }
         int exitCode = failure instanceof CommandException known
                 ? known.exitCode()
-                : failure instanceof DeployException ended ? ended.exitCode() : 1;
+                : failure instanceof DeployException ended
+                        ? ended.exitCode()
+                        : failure instanceof TextException ? 2 : 1;
         int status = failure instanceof ClientException refusal ? refusal.status() : 0;
         terminal.note(json ? json(message, code(failure, exitCode), exitCode, status) : program + ": " + message);
         return exitCode;

@@ -1,10 +1,8 @@
 package io.slipway.cli.command;
 
-import io.slipway.backups.file.BackupException;
 import io.slipway.backups.store.BackupLocation;
 import io.slipway.client.Backups;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.slipway.runtime.text.TextReader;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -104,14 +102,10 @@ public final class S3Options {
         if (file == null) {
             return "";
         }
-        try {
-            String text = Files.readString(file).strip();
-            if (text.isEmpty()) {
-                throw CommandException.usage("the file " + file + " is empty; --help says what it must contain");
-            }
-            return text;
-        } catch (IOException e) {
-            throw new BackupException("cannot read " + file, e);
+        String text = new TextReader().read(file).text().strip();
+        if (text.isEmpty()) {
+            throw CommandException.usage("the file " + file + " is empty; --help says what it must contain");
         }
+        return text;
     }
 }

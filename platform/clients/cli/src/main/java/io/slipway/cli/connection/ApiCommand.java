@@ -9,10 +9,9 @@ import io.slipway.deploy.Event;
 import io.slipway.deploy.watch.ClusterWarnings;
 import io.slipway.deploy.watch.DataGuard;
 import io.slipway.http.HttpTransport;
-import java.io.IOException;
+import io.slipway.runtime.text.TextReader;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,13 +71,9 @@ public abstract class ApiCommand implements Callable<Integer> {
     }
 
     private static String token(Path file) {
-        try {
-            String token = Files.readString(file).strip();
-            if (!token.isEmpty()) {
-                return token;
-            }
-        } catch (IOException e) {
-            throw CommandException.usage("the token file " + file + " cannot be read: " + e + ".");
+        String token = new TextReader().read(file).text().strip();
+        if (!token.isEmpty()) {
+            return token;
         }
         throw CommandException.usage("the token file " + file + " is empty; expected the token on its first line.");
     }
@@ -169,7 +164,9 @@ public abstract class ApiCommand implements Callable<Integer> {
         return new Deployer(transport(), url(), caller, isClusterConfigured());
     }
 
-    /** The same for a command that ends with the result of one release, and prints it as JSON if that is asked for. */
+    /**
+     * The same for a command that ends with the result of one release, and prints it as JSON if that is asked for.
+     */
     protected final Deployer deployer() {
         return deployer(
                 !json

@@ -3,8 +3,7 @@ package io.slipway.cli.connection;
 import io.slipway.cli.command.CommandException;
 import io.slipway.http.tls.TlsContexts;
 import io.slipway.runtime.pem.Pem;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.slipway.runtime.text.TextReader;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -17,11 +16,7 @@ public final class CaCertificates {
 
     /** Trusts only the certificates in the file. */
     static SSLContext context(Path file) {
-        try {
-            return TlsContexts.trusting(read(Files.readString(file)));
-        } catch (IOException e) {
-            throw new CommandException("cannot read the certificate of the cluster's authority " + file + ": " + e);
-        }
+        return context(new TextReader().read(file).text());
     }
 
     /** Trusts only these certificates. */

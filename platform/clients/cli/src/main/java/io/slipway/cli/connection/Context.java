@@ -8,13 +8,13 @@ import io.slipway.deploy.Caller;
 import io.slipway.deploy.Event;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.LearningTransport;
+import io.slipway.runtime.text.TextReader;
 import io.slipway.runtime.time.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,9 +124,11 @@ public record Context(
             for (; next >= 0 && next != '\n'; next = in.read()) {
                 line.write(next);
             }
-            String text = line.toString(StandardCharsets.UTF_8);
             if (any) {
-                return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
+                String text = new TextReader()
+                        .read("standard input", line.toByteArray())
+                        .text();
+                return text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
             }
         } catch (IOException e) {
             throw new CommandException("cannot read standard input: " + e.getMessage());

@@ -6,6 +6,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.client.ClientException;
 import io.slipway.definitions.DeployException;
 import io.slipway.deploy.watch.RequestErrors;
+import io.slipway.runtime.text.TextException;
 import java.util.function.Supplier;
 
 /** Error messages for the user, with what to do next. */
@@ -24,6 +25,7 @@ public final class ErrorMessages {
         return failure instanceof CommandException
                         || failure instanceof DeployException
                         || failure instanceof BackupException
+                        || failure instanceof TextException
                 ? String.valueOf(failure.getMessage())
                 : CommandErrors.internal(failure);
     }

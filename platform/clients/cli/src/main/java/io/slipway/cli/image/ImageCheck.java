@@ -6,8 +6,7 @@ import io.slipway.cli.terminal.Table;
 import io.slipway.client.Images;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.slipway.runtime.text.TextReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,11 +74,6 @@ final class ImageCheck extends EngineCommand {
     }
 
     private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw CommandException.usage("--login: cannot read " + file + " as UTF-8 ("
-                    + e.getClass().getSimpleName() + ").");
-        }
+        return new TextReader().read(file).text();
     }
 }

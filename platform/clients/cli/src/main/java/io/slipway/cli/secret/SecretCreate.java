@@ -7,9 +7,11 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Secret;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.text.TextReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -168,17 +170,18 @@ final class SecretCreate extends ApiCommand {
         }
     }
 
+    /** Keeps the ends of several lines as they are, because a task may need the exact file. */
     private static String text(byte[] bytes, String from) {
         String text;
-        try {
+        try (InputStream utf8 = TextReader.toUtf8(new ByteArrayInputStream(bytes), null)) {
             text = StandardCharsets.UTF_8
                     .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
+                    .decode(ByteBuffer.wrap(utf8.readAllBytes()))
                     .toString();
-        } catch (CharacterCodingException e) {
+        } catch (IOException e) {
             throw CommandException.usage(from + " is not text in UTF-8; encode it first, for example with base64");
         }
         boolean line = text.indexOf('\n') == text.length() - 1;
-        return line && !text.isEmpty() ? text.substring(0, text.length() - 1) : text;
+        return line ? text.replaceFirst("\\r?\\n\\z", "") : text;
     }
 }

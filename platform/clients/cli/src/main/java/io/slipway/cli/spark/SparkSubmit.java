@@ -5,9 +5,9 @@ import io.slipway.cli.connection.Context;
 import io.slipway.client.Spark;
 import io.slipway.client.json.Json;
 import io.slipway.deploy.watch.Poller;
+import io.slipway.runtime.text.TextReader;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -187,8 +187,8 @@ final class SparkSubmit extends ServiceCommand {
         Map<String, String> all = new LinkedHashMap<>();
         if (propertiesFile != null) {
             Properties read = new Properties();
-            try (Reader in = Files.newBufferedReader(propertiesFile)) {
-                read.load(in);
+            try {
+                read.load(new StringReader(new TextReader().read(propertiesFile).text()));
             } catch (IOException | IllegalArgumentException e) {
                 throw CommandException.usage("cannot read the settings in " + propertiesFile + ": " + e + ".");
             }
