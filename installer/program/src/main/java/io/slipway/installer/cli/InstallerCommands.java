@@ -10,6 +10,7 @@ import io.slipway.installer.host.HostException;
 import io.slipway.installer.release.ReleaseException;
 import io.slipway.installer.rollout.RolloutException;
 import io.slipway.installer.state.StateException;
+import io.slipway.runtime.text.TextException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -60,6 +61,7 @@ public final class InstallerCommands {
                 || failure instanceof DeployException
                 || failure instanceof StateException
                 || failure instanceof BackupException
+                || failure instanceof TextException
                 || failure instanceof RolloutException
                 || failure instanceof CredentialsException
                 || failure instanceof ReleaseException) {
