@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The content of a cluster. Each team has a user, 25 apps without instances in three versions, five secrets and five
- * jobs. In the first 200 teams, one job has run five times, and every other team has an app with a volume.
+ * The content of a cluster. Each team has a user, 25 apps without instances, five secrets and five jobs. In the first
+ * 200 teams, the apps have a port and three versions, and one job has run five times. Every other one of these teams
+ * has an app with a volume.
  */
 enum Fixture {
     SMALL(2),
@@ -25,9 +26,16 @@ enum Fixture {
     private static final int APPS = 25;
     private static final int VERSIONS = 3;
     private static final int JOBS = 5;
-    private static final int TEAMS_WITH_TASKS = 200;
+    private static final int FULL_TEAMS = 200;
     private static final int TEAMS_PER_REQUEST = 20;
     private static final int LOG_LINES_PER_TEAM = 1000;
+
+    private static final String PORT = """
+        "portDefinitions": [{"port": 0, "name": "http"}],
+        "healthChecks": [{"protocol": "MESOS_HTTP", "path": "/health", "portIndex": 0}]""";
+
+    /** A cluster has 10,000 service ports. */
+    private static final String NO_PORT = "\"portDefinitions\": []";
 
     private static final String DATABASE = """
             {"id": "/team%d/db", "cmd": "date > data/file; exec sleep 1000000", "cpus": 0.01, "mem": 16,
@@ -76,18 +84,19 @@ enum Fixture {
                 cluster.send("PUT", "/secrets/v1/secret/default/team" + team + "/s" + i, secret);
                 cluster.send("POST", "/v0/scheduled-jobs", job(team, i));
             }
-            for (int i = 0; i < JOBS && team < TEAMS_WITH_TASKS; i++) {
+            for (int i = 0; i < JOBS && team < FULL_TEAMS; i++) {
                 cluster.send("POST", "/v1/jobs/team" + team + ".job0/runs", "{}");
             }
         }
         for (int version = 1; version <= VERSIONS; version++) {
-            for (int first = 0; first < teams; first += TEAMS_PER_REQUEST) {
+            int changed = version == 1 ? teams : Math.min(teams, FULL_TEAMS);
+            for (int first = 0; first < changed; first += TEAMS_PER_REQUEST) {
                 deploy(cluster, apps(first, version));
             }
             deploy(cluster, List.of(web(teams * LOG_LINES_PER_TEAM, version)));
         }
         // The databases are stopped once they have written, so that a run starts few processes.
-        for (int first = 0; first < Math.min(teams, TEAMS_WITH_TASKS); first += TEAMS_PER_REQUEST) {
+        for (int first = 0; first < Math.min(teams, FULL_TEAMS); first += TEAMS_PER_REQUEST) {
             List<Integer> owners =
                     batch(first).filter(team -> team % 2 == 0).boxed().toList();
             deploy(cluster, owners.stream().map(DATABASE::formatted).toList());
@@ -99,7 +108,7 @@ enum Fixture {
         }
         cluster.send("POST", "/v2/pods", POD);
         cluster.awaitEmpty("/v2/deployments");
-        cluster.awaitEmpty("/v1/jobs/team" + (Math.min(teams, TEAMS_WITH_TASKS) - 1) + ".job0/runs");
+        cluster.awaitEmpty("/v1/jobs/team" + (Math.min(teams, FULL_TEAMS) - 1) + ".job0/runs");
     }
 
     /** Waits until the tasks run, and returns the values of the variables in the catalogs. */
@@ -128,9 +137,8 @@ enum Fixture {
         return """
             {"id": "/team%1$d/g%2$d/app%3$d", "cmd": "exec ./server --port $PORT0", "instances": 0, "cpus": 0.1,
              "mem": 64, "labels": {"tier": "web"}, "env": {"VERSION": "%4$d", "KEY": {"secret": "key"}},
-             "secrets": {"key": {"source": "team%1$d/s%2$d"}}, "portDefinitions": [{"port": 0, "name": "http"}],
-             "healthChecks": [{"protocol": "MESOS_HTTP", "path": "/health", "portIndex": 0}]}
-            """.formatted(team, index % JOBS, index, version);
+             "secrets": {"key": {"source": "team%1$d/s%2$d"}}, %5$s}
+            """.formatted(team, index % JOBS, index, version, team < FULL_TEAMS ? PORT : NO_PORT);
     }
 
     private static String web(int logLines, int version) {
