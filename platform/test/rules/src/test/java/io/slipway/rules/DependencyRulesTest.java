@@ -466,6 +466,7 @@ class DependencyRulesTest {
         onlyIn("org.apache.cassandra..", "io.slipway.universe.cassandra.login..");
         onlyIn("org.flywaydb..", "io.slipway.pipeline.timeseries..");
         onlyIn("io.micrometer..", "io.slipway.runtime.metrics..");
+        onlyIn("io.prometheus..", "io.slipway.runtime.metrics..");
     }
 
     private static void onlyIn(String library, String... homes) {

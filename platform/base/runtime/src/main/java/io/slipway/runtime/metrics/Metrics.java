@@ -2,21 +2,16 @@ package io.slipway.runtime.metrics;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The metrics of the process. Names are dotted and lower-case ({@code master.offers.sent}); tags are passed as
@@ -25,7 +20,6 @@ import org.slf4j.LoggerFactory;
  * <p>The metrics of the JVM are registered at the first scrape, so that they do not delay the start.
  */
 public final class Metrics implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Metrics.class);
 
     private static final Duration[] BUCKETS = {
         Duration.ofMillis(1),
@@ -48,7 +42,7 @@ public final class Metrics implements AutoCloseable {
     private final Map<Key, Counter> counters = new ConcurrentHashMap<>();
     private final Map<Key, Timer> timers = new ConcurrentHashMap<>();
     private final Map<Key, Source> gauges = new ConcurrentHashMap<>();
-    private final Map<String, Rows> tables = new ConcurrentHashMap<>();
+    private final Map<String, GaugeCollector> tables = new ConcurrentHashMap<>();
     private @Nullable JvmMeters jvm;
 
     private record Key(String name, List<String> tags) {}
@@ -135,21 +129,18 @@ public final class Metrics implements AutoCloseable {
      * same name replaces it.
      */
     public void gauges(String name, Supplier<List<Sample>> samples) {
-        tables.compute(
-                name,
-                (key, known) -> new Rows(
-                        known == null
-                                ? MultiGauge.builder(name)
-                                        .description(help(name))
-                                        .register(registry)
-                                : known.rows,
-                        samples));
+        tables.computeIfAbsent(name, key -> {
+                    var collector = new GaugeCollector(name, help(name));
+                    registry.getPrometheusRegistry().register(collector);
+                    return collector;
+                })
+                .readFrom(samples);
     }
 
     /** All metrics in the Prometheus text format. */
     public String scrape() {
         bindJvm();
-        tables.forEach((name, rows) -> rows.read(name));
+
         return registry.scrape();
     }
 
@@ -184,23 +175,6 @@ public final class Metrics implements AutoCloseable {
         @Override
         public Number get() {
             return value.get();
-        }
-    }
-
-    private record Rows(MultiGauge rows, Supplier<List<Sample>> samples) {
-        /** If a gauge cannot be read, its old values stay, so that the scrape does not fail. */
-        void read(String name) {
-            List<Sample> read;
-            try {
-                read = samples.get();
-            } catch (RuntimeException e) {
-                LOG.debug("cannot read {} now", name, e);
-                return;
-            }
-            List<MultiGauge.Row<?>> all = new ArrayList<>();
-            read.forEach(
-                    sample -> all.add(MultiGauge.Row.of(Tags.of(sample.tags.toArray(new String[0])), sample.value)));
-            rows.register(all, true);
         }
     }
 }

@@ -87,6 +87,16 @@ class MetricsTest {
     }
 
     @Test
+    void aGaugeHasOneSeriesForEqualTagsAndReadsItsLatestSource() {
+        metrics.gauges("log.members", () -> List.of(Metrics.Sample.of(1, "id", "old")));
+        metrics.gauges("log.members", () -> List.of(Metrics.Sample.of(2, "id", "a"), Metrics.Sample.of(2, "id", "a")));
+
+        assertThat(metrics.scrape().lines())
+                .filteredOn(line -> line.startsWith("log_members"))
+                .containsExactly("log_members{id=\"a\"} 2.0");
+    }
+
+    @Test
     void exposesOtherMetricsIfAGaugeFails() {
         metrics.gauges("members", () -> {
             throw new IllegalStateException("not open");
