@@ -46,7 +46,8 @@ public interface TeamCluster {
         }
 
         List<PathId> jobs(Team team) {
-            return jobs.stream().filter(job -> job.isWithin(team.path())).toList();
+            PathId path = team.path();
+            return jobs.stream().filter(job -> job.isWithin(path)).toList();
         }
     }
 

@@ -25,12 +25,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Describes teams for the API, from what all components have at one moment. */
 record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
     private static final int CONFLICTS_MAX = 20;
 
-    Summary summary(Team team) {
+    /** Visits all jobs once, not once for each team. */
+    List<Summary> summaries(List<Team> teams) {
+        Map<String, Long> jobs = present.jobs().stream()
+                .collect(Collectors.groupingBy(job -> job.segments().getFirst(), Collectors.counting()));
+        return teams.stream()
+                .map(team -> summary(team, jobs.getOrDefault(team.name(), 0L)))
+                .toList();
+    }
+
+    private Summary summary(Team team, long jobs) {
         List<RunSpec> specs = present.specs(team);
         long apps = specs.stream().filter(AppDefinition.class::isInstance).count();
         return new Summary(
@@ -40,7 +50,7 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
                 team.name(),
                 parts.teams().view().unixUser(team.path()).map(user -> new UnixUser(user.name(), user.uid())),
                 quota(team),
-                new Workloads(apps, specs.size() - apps, present.jobs(team).size()));
+                new Workloads(apps, specs.size() - apps, jobs));
     }
 
     private Optional<Disk> disk(Team team) {
@@ -82,7 +92,7 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
         diskNote(team).ifPresent(notes::add);
         Optional<Team> shown = member ? Optional.of(team) : Optional.empty();
         return new io.slipway.client.Team(
-                summary(team),
+                summary(team, present.jobs(team).size()),
                 shown.map(own -> parts.members().of(own).stream()
                         .map(one -> new Member(
                                 one.name(), one.role().word(), one.path().toString()))

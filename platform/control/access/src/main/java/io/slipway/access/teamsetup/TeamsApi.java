@@ -111,11 +111,11 @@ public final class TeamsApi {
         return setup.inventory()
                 .thenApply(present -> HttpResponse.json(
                         200,
-                        Teams.JSON.bytes(new Listing(parts.teams().view().all().stream()
-                                .filter(team ->
-                                        Sight.of(request).sees(team.path().toString()))
-                                .map(new TeamReport(parts, present)::summary)
-                                .toList()))));
+                        Teams.JSON.bytes(new Listing(new TeamReport(parts, present)
+                                .summaries(parts.teams().view().all().stream()
+                                        .filter(team -> Sight.of(request)
+                                                .sees(team.path().toString()))
+                                        .toList())))));
     }
 
     private CompletableFuture<HttpResponse> show(HttpRequest request, String name, TeamSetup.Result result) {
