@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The content of a cluster. Each team has a user, 25 apps without instances, five secrets and five jobs. In the first
+ * The content of a cluster. Each team has a user, 25 apps without instances, five jobs and some secrets. In the first
  * 200 teams, the apps have a port and three versions, and one job has run five times. Every other one of these teams
  * has an app with a volume.
  */
@@ -79,9 +79,11 @@ enum Fixture {
             cluster.send("PUT", "/acs/api/v1/users/user" + team, account);
             cluster.send("PUT", "/slipway/v1/teams/team" + team, """
                     {"members": [{"name": "user%d", "role": "developer"}], "limits": {"cpus": 8}}""".formatted(team));
-            for (int i = 0; i < JOBS; i++) {
+            for (int i = 0; i < secrets(team); i++) {
                 String secret = "{\"value\": \"" + UUID.randomUUID() + "\"}";
                 cluster.send("PUT", "/secrets/v1/secret/default/team" + team + "/s" + i, secret);
+            }
+            for (int i = 0; i < JOBS; i++) {
                 cluster.send("POST", "/v0/scheduled-jobs", job(team, i));
             }
             for (int i = 0; i < JOBS && team < FULL_TEAMS; i++) {
@@ -129,6 +131,11 @@ enum Fixture {
                         cluster.get("/v2/groups/team0").path("version").asText());
     }
 
+    /** A cluster has at most 10,000 secrets. */
+    private static int secrets(int team) {
+        return team < FULL_TEAMS ? 5 : 4;
+    }
+
     private IntStream batch(int first) {
         return IntStream.range(first, Math.min(teams, first + TEAMS_PER_REQUEST));
     }
@@ -137,8 +144,9 @@ enum Fixture {
         return """
             {"id": "/team%1$d/g%2$d/app%3$d", "cmd": "exec ./server --port $PORT0", "instances": 0, "cpus": 0.1,
              "mem": 64, "labels": {"tier": "web"}, "env": {"VERSION": "%4$d", "KEY": {"secret": "key"}},
-             "secrets": {"key": {"source": "team%1$d/s%2$d"}}, %5$s}
-            """.formatted(team, index % JOBS, index, version, team < FULL_TEAMS ? PORT : NO_PORT);
+             "secrets": {"key": {"source": "team%1$d/s%6$d"}}, %5$s}
+            """.formatted(
+                        team, index % JOBS, index, version, team < FULL_TEAMS ? PORT : NO_PORT, index % secrets(team));
     }
 
     private static String web(int logLines, int version) {
