@@ -186,7 +186,7 @@ final class TaskDump {
     }
 
     private void later(Duration delay, Runnable next) {
-        EventLoop.Timer unused = services.loop()
+        EventLoop.Timer _ = services.loop()
                 .schedule(
                         delay,
                         () -> threads.onLoop(() -> threads.blocking(() -> {

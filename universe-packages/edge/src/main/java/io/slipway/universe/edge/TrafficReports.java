@@ -104,7 +104,7 @@ final class TrafficReports {
 
     private static Balancers.TaskTraffic traffic(String task, Traffic traffic) {
         return new Balancers.TaskTraffic(
-                task, (long) traffic.weight(), traffic.open(), traffic.requests(), traffic.errors(), traffic.millis());
+                task, traffic.weight(), traffic.open(), traffic.requests(), traffic.errors(), traffic.millis());
     }
 
     /** For the status page. Any thread. */

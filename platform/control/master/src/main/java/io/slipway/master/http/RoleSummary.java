@@ -48,19 +48,19 @@ record RoleSummary(
         for (AgentView agent : view.agents()) {
             for (String role : agent.info().resources().roles()) {
                 if (!role.equals(Resources.UNRESERVED)) {
-                    members.computeIfAbsent(role, unused -> new TreeSet<>());
+                    members.computeIfAbsent(role, _ -> new TreeSet<>());
                     add(reserved, role, agent.info().resources().ofRole(role));
                 }
             }
         }
         for (FrameworkView framework : view.frameworks()) {
             for (String role : framework.info().roles()) {
-                members.computeIfAbsent(role, unused -> new TreeSet<>()).add(framework.id());
+                members.computeIfAbsent(role, _ -> new TreeSet<>()).add(framework.id());
             }
             for (Task task : framework.charged()) {
 
                 if (!task.state().terminal()) {
-                    members.computeIfAbsent(task.info().role(), unused -> new TreeSet<>())
+                    members.computeIfAbsent(task.info().role(), _ -> new TreeSet<>())
                             .add(framework.id());
                     add(allocated, task.info().role(), task.info().resources());
                 }
@@ -83,7 +83,7 @@ record RoleSummary(
     }
 
     private static void add(Map<String, ResourceSum> sums, String role, Resources resources) {
-        sums.computeIfAbsent(role, unused -> new ResourceSum()).add(resources);
+        sums.computeIfAbsent(role, _ -> new ResourceSum()).add(resources);
     }
 
     private static Resources total(Map<String, ResourceSum> sums, String role) {

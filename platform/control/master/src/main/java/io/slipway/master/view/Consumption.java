@@ -48,7 +48,7 @@ public final class Consumption {
     }
 
     private void add(String role, Resources resources) {
-        byRole.computeIfAbsent(Quota.owner(role), unused -> new ResourceSum())
+        byRole.computeIfAbsent(Quota.owner(role), _ -> new ResourceSum())
                 .add(resources.filter(resource -> resource.value() instanceof Value.Scalar));
     }
 
