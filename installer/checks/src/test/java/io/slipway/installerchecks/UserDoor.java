@@ -1,11 +1,13 @@
 package io.slipway.installerchecks;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -46,8 +48,17 @@ final class UserDoor {
     /** Logs in at any front door. */
     static UserDoor logIn(URI door, HttpClient http, String password) {
         UserDoor stranger = new UserDoor(door, http, "");
-        HttpResponse<String> answer =
-                stranger.ask("POST", "/acs/api/v1/auth/login", json(Map.of("uid", "admin", "password", password)));
+        String credentials = json(Map.of("uid", "admin", "password", password));
+        HttpResponse<String> answer = Await.value("a connection to " + door, LIMIT, () -> {
+            try {
+                return stranger.ask("POST", "/acs/api/v1/auth/login", credentials);
+            } catch (UncheckedIOException e) {
+                if (e.getCause() instanceof HttpConnectTimeoutException) {
+                    return null; // The first handshake is slow on a busy machine.
+                }
+                throw e;
+            }
+        });
         if (answer.statusCode() != 200) {
             throw new AssertionError("login: " + answer.statusCode() + " " + answer.body());
         }
