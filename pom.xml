@@ -30,6 +30,7 @@
         <module>platform/api/cosmos-api</module>
         <module>platform/api/client</module>
         <module>platform/api/definitions</module>
+        <module>platform/api/compose</module>
         <module>platform/api/endpoints</module>
         <module>platform/api/placement</module>
         <module>platform/api/framework</module>
@@ -57,7 +58,6 @@
         <module>platform/control/overview</module>
         <module>platform/control/volumes</module>
         <module>platform/control/ui</module>
-        <module>platform/clients/compose</module>
         <module>platform/control/validation</module>
         <module>platform/clients/deploy</module>
         <module>platform/clients/cli</module>

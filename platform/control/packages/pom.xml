@@ -12,6 +12,10 @@
     <dependencies>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>slipway-compose</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>slipway-client</artifactId>
         </dependency>
         <dependency>

@@ -201,10 +201,14 @@ record EarlierHome(
                         team -> false,
                         path -> true,
                         () -> "a key",
-                        OwnAccounts.NONE));
+                        OwnAccounts.NONE,
+                        new LoopbackTransport(_ -> CompletableFuture.completedStage(HttpResponse.empty(404))),
+                        _ -> List.of()));
     }
 
-    /** Starts audit log, problems, alerts and backups, which send and store nothing. Returns the API of the last. */
+    /**
+     * Starts audit log, problems, alerts and backups, which send and store nothing. Returns the API of the last.
+     */
     private static HttpHandler observers(ComponentContext node, ReplicatedLog log) {
         ClusterAudit.keepOnly(node.loop(), log);
         var silent = new ProblemSources(

@@ -326,6 +326,8 @@ final class TaskContainer {
                 task.options().terminal(),
                 record.confinement(),
                 ImageBuilds.of(task).orElse(null));
-        return task.runsExecutor() ? spec.withVariables(services.executorPort().variables(record)) : spec;
+        return task.runsExecutor()
+                ? spec.withVariables(services.executorPort().variables(record))
+                : FilledSecrets.in(spec, task.labels());
     }
 }

@@ -84,6 +84,27 @@ public final class Accounts {
         api.send("POST", AUTH + "/logout", Json.MISSING);
     }
 
+    /**
+     * The paths in which the user may create things. Empty without such a limit, and on a cluster without logins.
+     */
+    public List<String> ownPaths() {
+        Auth.Account user;
+        try {
+            user = whoami();
+        } catch (ClientException e) {
+            if (e.status() == 403 || e.status() == 404) {
+                return List.of();
+            }
+            throw e;
+        }
+        List<String> paths = user.allGrants().stream()
+                .filter(grant -> !grant.role().orElse("").equals("viewer"))
+                .map(grant -> grant.path().orElse("/"))
+                .distinct()
+                .toList();
+        return paths.contains("/") ? List.of() : paths;
+    }
+
     /** The user of this client's token, with the roles and the expiry time. */
     public Auth.Account whoami() {
         return api.get(AUTH + "/whoami", Auth.Account.class);

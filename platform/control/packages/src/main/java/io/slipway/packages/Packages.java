@@ -3,6 +3,7 @@ package io.slipway.packages;
 import io.slipway.cosmosapi.Repository;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.packages.bundle.BundleCopies;
 import io.slipway.packages.bundle.BundleStore;
 import io.slipway.packages.bundle.CopyLoop;
@@ -15,6 +16,7 @@ import io.slipway.packages.install.Managers;
 import io.slipway.packages.install.OwnAccounts;
 import io.slipway.packages.install.Removal;
 import io.slipway.packages.install.Services;
+import io.slipway.packages.install.Sites;
 import io.slipway.packages.repository.Repositories;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
@@ -30,6 +32,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -130,8 +133,10 @@ public final class Packages implements AutoCloseable {
                                 access.nodeKey,
                                 access.accounts,
                                 context.ids(),
+                                loop.clock(),
                                 worker),
-                        access.isTeam),
+                        access.isTeam,
+                        new Sites(access.api, access.beyondBaseline, repositories::isFinalized)),
                 consequences,
                 new Removal(services, clean, consequences, mesos, config.scheduler()),
                 new Managers(services, marathon, config.remoteTimeout()),
@@ -150,6 +155,8 @@ public final class Packages implements AutoCloseable {
      * @param bcrypt hashes a password
      * @param isTeam whether a top-level name is that of a team
      * @param hasSecret whether the secret with a path exists
+     * @param api all routes of this master, behind the check of permissions
+     * @param beyondBaseline the powers that an app needs and the baseline policy lacks
      */
     public record Access(
             HttpTransport secrets,
@@ -158,7 +165,9 @@ public final class Packages implements AutoCloseable {
             Predicate<String> isTeam,
             Predicate<String> hasSecret,
             Supplier<String> nodeKey,
-            OwnAccounts accounts) {}
+            OwnAccounts accounts,
+            HttpTransport api,
+            Function<AppDefinition, List<String>> beyondBaseline) {}
 
     private static void onLeadershipChange(CleanRemoval clean, boolean leads) {
         if (leads) {

@@ -4,6 +4,7 @@ import io.slipway.access.enforcement.PageOrigin;
 import io.slipway.access.enforcement.PolicyApi;
 import io.slipway.access.http.AuthApi;
 import io.slipway.access.passwords.Passwords;
+import io.slipway.access.policy.Baseline;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.access.teamsetup.TeamsApi;
 import io.slipway.admission.JoinApi;
@@ -312,7 +313,9 @@ public final class Components {
                         new OwnAccounts(
                                 shared.auth()::isAdmin,
                                 isTeam,
-                                (id, role) -> shared.auth().newAccount(PathId.absolute(id), role))));
+                                (id, role) -> shared.auth().newAccount(PathId.absolute(id), role)),
+                        new LoopbackTransport(context.door()),
+                        Baseline::exceededBy));
         // Not before the log is read: it deletes the files of bundles that it does not know.
         context.opened().thenRun(() -> packages.connect(context.leader()));
         return Started.serving(packages.handler()).withHealth(packages::health).withClose(packages::close);

@@ -70,7 +70,10 @@ final class PackageDescribe extends ApiCommand {
                 Json otherwise = option.get("default");
                 table.row(
                         path,
-                        option.get("type").text(""),
+                        option.get("type")
+                                .text(option.get("type").texts().stream()
+                                        .findFirst()
+                                        .orElse("")),
                         otherwise.isMissing() ? "" : otherwise.text(otherwise.toString()),
                         option.get("description").text(""));
             }

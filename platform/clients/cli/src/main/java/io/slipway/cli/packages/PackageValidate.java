@@ -6,7 +6,6 @@ import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.Format;
 import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,7 +15,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "validate",
         description = {
-            "Checks package sources: their files, options, addresses and lock files, and the apps that they install.",
+            "Checks Compose templates, and package sources: their files, options, addresses and lock files, and the"
+                    + " apps that they install.",
             "The template is rendered with the default options, and again with each other value of options that have"
                     + " a choice. No cluster is needed."
         },
@@ -43,28 +43,28 @@ final class PackageValidate extends ApiCommand {
 
     @Override
     protected void run() {
-        List<Path> releases = SourceFolders.releases(folder);
-        SourceValidation found = SourceValidation.of(releases, given.read(context()), assets, context());
-        print(releases, found);
+
+        SourceValidation found = SourceValidation.of(folder, given.read(context()), assets, context());
+        print(found);
         if (found.errors() > 0) {
             throw new CommandException(
-                    Format.count(found.errors(), "error") + " in " + Format.count(releases.size(), "package") + ".");
+                    Format.count(found.errors(), "error") + " in " + Format.count(found.packages(), "package") + ".");
         }
     }
 
-    private void print(List<Path> releases, SourceValidation found) {
+    private void print(SourceValidation found) {
         if (json()) {
             terminal()
                     .json(Json.object()
                             .with("valid", found.errors() == 0)
-                            .with("packages", releases.size())
+                            .with("packages", found.packages())
                             .with("findings", found.json()));
             return;
         }
         found.lines().forEach(terminal()::line);
         if (found.errors() == 0) {
             terminal()
-                    .line(Format.count(releases.size(), "package") + " checked: valid"
+                    .line(Format.count(found.packages(), "package") + " checked: valid"
                             + (found.warnings() == 0 ? "." : ", " + Format.count(found.warnings(), "warning") + "."));
         }
     }

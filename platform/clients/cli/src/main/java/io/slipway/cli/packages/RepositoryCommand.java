@@ -5,6 +5,8 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.json.Json;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,19 +54,21 @@ final class RepositoryCommand {
     /** Adds a repository. */
     @Command(
             name = "add",
-            description = "Adds a repository: the URL of a Universe, or file:// with a folder of package sources or a"
-                    + " file of 'slipway package build'.",
+            description =
+                    "Adds a repository: a Universe, a folder or an archive with package sources or Compose templates,"
+                            + " or a file of 'slipway package build'.",
             footer = {
                 "%nExamples:",
                 "  slipway package repo add Universe https://universe.example.com/repo",
-                "  slipway package repo add ours file:///srv/packages --index 0",
+                "  slipway package repo add coolify https://github.com/coollabsio/coolify/archive/refs/heads/main.zip",
+                "  slipway package repo add ours /srv/packages --index 0",
                 "  slipway package repo add ours file:///srv/repository.json"
             })
     static final class Add extends ApiCommand {
         @Parameters(paramLabel = "NAME", index = "0", description = "Name of the repository.")
         private String name = "";
 
-        @Parameters(paramLabel = "URL", index = "1", description = "URL, as the masters reach it.")
+        @Parameters(paramLabel = "URL", index = "1", description = "URL or path, as the masters reach it.")
         private String url = "";
 
         @Option(
@@ -83,7 +87,10 @@ final class RepositoryCommand {
             if (index != null && index < 0) {
                 throw CommandException.usage("--index is " + index + "; expected 0 for the first place, or more");
             }
-            print(this, client().packages().addRepository(name, url, index == null ? -1 : index), json());
+            String uri = !url.contains(":") && new File(url).exists()
+                    ? Path.of(url).toAbsolutePath().normalize().toUri().toString()
+                    : url;
+            print(this, client().packages().addRepository(name, uri, index == null ? -1 : index), json());
         }
     }
 

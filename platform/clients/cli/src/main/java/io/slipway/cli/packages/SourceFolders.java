@@ -17,6 +17,10 @@ final class SourceFolders {
      * @throws CommandException if there is none
      */
     static List<Path> releases(Path folder) {
+        return releases(folder, false);
+    }
+
+    static List<Path> releases(Path folder, boolean mayBeEmpty) {
         if (!Files.isDirectory(folder)) {
             throw CommandException.usage("there is no folder '" + folder + "'; expected a package or a folder with"
                     + " packages. 'slipway package new NAME' creates one.");
@@ -25,7 +29,7 @@ final class SourceFolders {
             List<Path> releases = Files.exists(folder.resolve("package.json"))
                     ? List.of(folder)
                     : new SourceFolder(folder).releases();
-            if (releases.isEmpty()) {
+            if (releases.isEmpty() && !mayBeEmpty) {
                 throw CommandException.usage("there is no package in '" + folder
                         + "'; expected files such as K/kafka/0/package.json in it.");
             }

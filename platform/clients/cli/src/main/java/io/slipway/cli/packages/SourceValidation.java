@@ -1,12 +1,17 @@
 package io.slipway.cli.packages;
 
+import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
+import io.slipway.packages.source.ComposeCheck;
 import io.slipway.packages.source.Finding;
 import io.slipway.packages.source.SourceCheck;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What is wrong with package sources.
@@ -16,8 +21,10 @@ import java.util.List;
  */
 final class SourceValidation {
     private final List<Finding> findings;
+    private final int packages;
 
-    private SourceValidation(List<Finding> findings) {
+    private SourceValidation(List<Finding> findings, int packages) {
+        this.packages = packages;
         this.findings = findings;
     }
 
@@ -36,7 +43,27 @@ final class SourceValidation {
                 findings.addAll(new AssetCheck(context, OptionTrees.of(options)).run(release));
             }
         }
-        return new SourceValidation(findings);
+        return new SourceValidation(findings, releases.size());
+    }
+
+    /** Checks the Compose templates in a folder, and its package sources. */
+    static SourceValidation of(Path folder, Json options, boolean assets, Context context) {
+        ComposeCheck compose;
+        try {
+            compose = Files.isDirectory(folder) ? ComposeCheck.run(folder) : new ComposeCheck(0, List.of());
+        } catch (IOException e) {
+            throw new CommandException("cannot read the folder '" + folder + "': " + e + ".");
+        }
+        SourceValidation sources =
+                of(SourceFolders.releases(folder, compose.templates() > 0), options, assets, context);
+        return new SourceValidation(
+                Stream.concat(compose.findings().stream(), sources.findings.stream())
+                        .toList(),
+                compose.templates() + sources.packages);
+    }
+
+    int packages() {
+        return packages;
     }
 
     long errors() {

@@ -53,7 +53,7 @@ public record Export(
     private static final String VALUES = "secrets.enc.yaml";
 
     /** The secrets below a package that people set or know. The package makes the others. */
-    private static final Pattern OF_PEOPLE = Pattern.compile("password|(certificates|users)/.*");
+    private static final Pattern OF_PEOPLE = Pattern.compile("password|SERVICE_\\w+|(certificates|users)/.*");
 
     /** See {@link io.slipway.deploy.Deployer#export}. */
     public static ExportedFolder write(

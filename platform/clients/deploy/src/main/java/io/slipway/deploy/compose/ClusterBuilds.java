@@ -3,6 +3,7 @@ package io.slipway.deploy.compose;
 import io.slipway.client.ClientException;
 import io.slipway.client.Node;
 import io.slipway.client.SlipwayClient;
+import io.slipway.compose.cluster.ClusterFacts;
 import io.slipway.compose.group.Build;
 import io.slipway.compose.group.ImageFacts;
 import io.slipway.definitions.DeployException;

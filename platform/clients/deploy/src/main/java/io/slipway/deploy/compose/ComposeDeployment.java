@@ -4,10 +4,13 @@ import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Vips;
+import io.slipway.compose.cluster.ClusterFacts;
+import io.slipway.compose.cluster.ClusterTarget;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.group.Build;
 import io.slipway.compose.group.ImageFacts;
+import io.slipway.compose.group.PlainPasswords;
 import io.slipway.compose.group.PublishedPort;
 import io.slipway.compose.group.Translation;
 import io.slipway.definitions.DeployException;
@@ -67,7 +70,7 @@ public final class ComposeDeployment {
         this.request = request;
         Notes notes = new Notes();
         Project project = request.options.read(caller, request.files, request.variables, notes);
-        facts = patience.retry(() -> ClusterFacts.of(client, project, request.options));
+        facts = patience.retry(() -> request.options.facts(client, project));
         folder = new ProjectFolder(project, facts.present());
         if (!request.options.namesGroup()) {
             folder.requireOwn(facts.group());
@@ -82,8 +85,8 @@ public final class ComposeDeployment {
         Optional<String> registry = request.registry.or(facts::registry);
         Function<Build, ImageFacts> unbuilt = build -> unbuilt(build, registry);
         // Errors should not have to wait for the builds.
-        Translation planned = new ClusterTarget(facts, unbuilt, ImageFacts::byName, (path, value) -> path)
-                .translate(project, new Notes());
+        Translation planned = ComposeFiles.translate(
+                project, new ClusterTarget(facts, unbuilt, ImageFacts::byName, (path, value) -> path), new Notes());
         requireFreePorts(planned, patience);
         requireFreeJobPaths(planned);
         refuseOrphans(planned);
@@ -94,7 +97,9 @@ public final class ComposeDeployment {
         ProjectSecrets secrets = new ProjectSecrets(client);
         Function<String, ImageFacts> known =
                 request.dryRun ? name -> engine.inspect(name).orElse(ImageFacts.byName(name)) : engine::pulled;
-        translation = new ClusterTarget(
+        translation = ComposeFiles.translate(
+                project,
+                new ClusterTarget(
                         facts,
                         request.dryRun ? unbuilt : new ClusterBuilds(caller, client, facts, registry)::build,
                         facts.local() ? known : ImageFacts::byName,
@@ -102,8 +107,8 @@ public final class ComposeDeployment {
                         facts.volumes().with(request.dryRun ? Set.of() : coming),
                         facts.local() || request.dryRun
                                 ? image -> image
-                                : new NodeImages(caller, client, facts.nodes())::inspect)
-                .translate(project, notes);
+                                : new NodeImages(caller, client, facts.nodes())::inspect),
+                notes);
         request.options.report(caller, notes);
         warnOfPasswords(patience);
         earlier.refuseLeftBehind(translation); // the images may have volumes that the file does not name

@@ -1,12 +1,17 @@
 package io.slipway.deploy.compose;
 
+import io.slipway.client.SlipwayClient;
+import io.slipway.compose.cluster.ClusterFacts;
+import io.slipway.compose.cluster.ClusterTarget;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.file.Selection;
 import io.slipway.compose.group.Ids;
+import io.slipway.compose.group.Translation;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.file.Definition;
 import io.slipway.deploy.Caller;
+import io.slipway.deploy.watch.OwnPaths;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
 import java.io.File;
@@ -106,8 +111,23 @@ public record ComposeFiles(
         return project;
     }
 
+    /** What the project finds in a cluster. */
+    ClusterFacts facts(SlipwayClient client, Project project) {
+        List<String> ownPaths = OwnPaths.of(client);
+        return ClusterFacts.of(client, group(project, ownPaths), !ownPaths.isEmpty(), hosts);
+    }
+
+    /** What it would find in an installed cluster with edge. */
+    ClusterFacts assumed(Project project, boolean allPorts) {
+        return ClusterFacts.assumed(group(project, List.of()), hosts, allPorts);
+    }
+
+    static Translation translate(Project project, ClusterTarget target, Notes notes) {
+        return checked(() -> Translation.of(project, target, notes));
+    }
+
     /** @param ownPaths the paths that the user is limited to */
-    String group(Project project, List<String> ownPaths) {
+    private String group(Project project, List<String> ownPaths) {
         String id = "/" + (group == null ? Ids.of(project.name()) : group.replaceAll("^/|/$", ""));
         if (group == null && id.equals("/")) {
             throw DeployException.invalid("the project's name has no ASCII letter or digit; give a --group.");

@@ -2,6 +2,8 @@ package io.slipway.deploy.compose;
 
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.compose.cluster.ClusterFacts;
+import io.slipway.compose.cluster.ClusterTarget;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.group.ImageFacts;
@@ -38,8 +40,8 @@ public final class ComposeImport {
         ComposeFiles.Found found = options.find(caller, files, variables);
         Project project = found.options().read(caller, found.texts(), variables, notes);
         ClusterFacts facts = cluster.get()
-                .map(client -> ClusterFacts.of(client, project, options))
-                .orElseGet(() -> ClusterFacts.assumed(project, options, network));
+                .map(client -> options.facts(client, project))
+                .orElseGet(() -> options.assumed(project, network));
         Set<String> needs = new LinkedHashSet<>();
         Translation translation = translate(project, facts, notes, needs);
         options.report(caller, notes);
@@ -52,15 +54,16 @@ public final class ComposeImport {
             Caller caller, List<SourceText> texts, List<Path> envFiles, Map<String, String> variables, Notes notes) {
         ComposeFiles usual = new ComposeFiles(null, envFiles, List.of(), List.of(), false);
         Project project = usual.read(caller, texts, variables, notes);
-        Translation translation =
-                translate(project, ClusterFacts.assumed(project, usual, false), notes, new LinkedHashSet<>());
+        Translation translation = translate(project, usual.assumed(project, false), notes, new LinkedHashSet<>());
         return new Definition(
                 translation.group(), path -> translation.place(path).toString(), path -> "");
     }
 
     /** @param needs gets the images and secrets that a deployment would create */
     private static Translation translate(Project project, ClusterFacts facts, Notes notes, Set<String> needs) {
-        return new ClusterTarget(
+        return ComposeFiles.translate(
+                project,
+                new ClusterTarget(
                         facts,
                         build -> {
                             String name = build.tags().stream()
@@ -73,7 +76,7 @@ public final class ComposeImport {
                         (path, value) -> {
                             needs.add("the secret " + path);
                             return path;
-                        })
-                .translate(project, notes);
+                        }),
+                notes);
     }
 }

@@ -4,6 +4,7 @@ import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Volumes;
 import io.slipway.client.Volumes.Volume;
+import io.slipway.compose.cluster.ClusterFacts;
 import io.slipway.compose.group.Translation;
 import io.slipway.compose.group.WantedVolume;
 import io.slipway.definitions.DeployException;

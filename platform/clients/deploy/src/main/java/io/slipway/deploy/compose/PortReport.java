@@ -3,6 +3,7 @@ package io.slipway.deploy.compose;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
+import io.slipway.compose.cluster.ClusterFacts;
 import io.slipway.compose.group.PublishedPort;
 import io.slipway.compose.group.Translation;
 import io.slipway.deploy.Caller;

@@ -11,6 +11,8 @@ import java.util.function.Supplier;
 
 /** Adds suggestions to errors of the package manager. */
 public final class PackageErrors {
+    private static final int LISTED_MAX = 30;
+
     private PackageErrors() {}
 
     /** Runs {@code call}. If a package or version does not exist, the error lists the existing ones. */
@@ -50,7 +52,10 @@ public final class PackageErrors {
                 client.packages().search("").stream().map(PackageSummary::name).toList();
         return Suggestions.nearest(name, names)
                 .map(near -> " Did you mean '" + near + "'?")
-                .orElse(" Available packages: " + String.join(", ", names) + ".");
+                .orElse(
+                        names.size() > LISTED_MAX
+                                ? " 'slipway package search' finds packages."
+                                : " Available packages: " + String.join(", ", names) + ".");
     }
 
     /** The installed packages, for error messages. */

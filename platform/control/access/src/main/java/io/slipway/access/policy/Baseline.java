@@ -1,5 +1,7 @@
 package io.slipway.access.policy;
 
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.template.TaskTemplate;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -38,5 +40,15 @@ public final class Baseline {
     /** Whether it needs no rule. */
     public static boolean allows(Permit wanted) {
         return PERMITS.stream().anyMatch(permit -> permit.covers(wanted));
+    }
+
+    /** What an app asks for beyond it, as 'slipway policy allow' takes it. */
+    public static List<String> exceededBy(AppDefinition app) {
+        return SpecWishes.of(TaskTemplate.of(app)).stream()
+                .map(Wish::permit)
+                .filter(permit -> !allows(permit))
+                .map(Permit::toString)
+                .distinct()
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.slipway.packages.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.CosmosException;
@@ -31,6 +32,7 @@ import io.slipway.packages.render.Rendering;
 import io.slipway.packages.repository.Catalog;
 import io.slipway.packages.repository.Repositories;
 import io.slipway.packages.repository.StoredPackage;
+import io.slipway.packages.template.TemplatePackage;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -137,6 +139,7 @@ final class PackageApi {
         return repositories
                 .catalog()
                 .thenCompose(catalog -> found(catalog, request))
+                .thenApplyAsync(connections.sites()::described, worker)
                 .thenApply(definition -> {
                     ObjectNode whole = urls.rewritten(definition.json());
                     return type.equals(MediaTypes.ofPackage("describe-response", 2))
@@ -196,7 +199,7 @@ final class PackageApi {
                             if (manager.isPresent()) {
                                 return managers.callPackage(http, manager.get());
                             }
-                            if (definition.template().isEmpty() && !first) {
+                            if (!Rendering.hasApp(definition) && !first) {
                                 return CompletableFuture.completedFuture(
                                         installed(definition, null, definition.postInstallNotes(), urls));
                             }
@@ -249,7 +252,7 @@ final class PackageApi {
             return Optional.empty();
         }
         options.withObjectProperty("service").put("name", id.replaceFirst("^/", ""));
-        return Optional.of(new Rendering.Order(order.definition(), order.sourceUri(), options, id));
+        return Optional.of(order.with(options));
     }
 
     private CompletableFuture<Created> create(
@@ -267,15 +270,17 @@ final class PackageApi {
     }
 
     /** Adds the options that close the service, and those that lead to the packages which this one uses. */
-    private CompletableFuture<Rendering.Order> connected(Rendering.Order order, Caller caller) {
+    private CompletableFuture<Rendering.Order> connected(Rendering.Order given, Caller caller) {
         return connections
-                .connect(
-                        caller,
-                        Rendering.id(Rendering.render(order)),
-                        order.definition(),
-                        Objects.requireNonNullElseGet(order.options(), JSON::objectNode))
-                .thenApply(
-                        options -> new Rendering.Order(order.definition(), order.sourceUri(), options, order.appId()));
+                .sites()
+                .locate(caller, given, MissingNode.getInstance())
+                .thenCompose(order -> connections
+                        .connect(
+                                caller,
+                                Rendering.id(Rendering.render(order)),
+                                order.definition(),
+                                Objects.requireNonNullElseGet(order.options(), JSON::objectNode))
+                        .thenApply(order::with));
     }
 
     private static ObjectNode installedV1(PackageDefinition definition, String id) {
@@ -330,7 +335,8 @@ final class PackageApi {
         ObjectNode information = json.putObject("packageInformation");
         ObjectNode definition = installed.definition();
         JsonNode resource = definition.path("resource");
-        definition.remove(List.of("marathon", "config", "resource", "command", "releaseVersion"));
+        definition.remove(
+                List.of("marathon", "config", "resource", "command", "releaseVersion", TemplatePackage.FIELD));
         information.set("packageDefinition", definition);
         if (resource instanceof ObjectNode object) {
             information.set("resourceDefinition", urls.resource(object));

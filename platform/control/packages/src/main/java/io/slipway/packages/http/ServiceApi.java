@@ -32,6 +32,7 @@ import io.slipway.packages.render.Rendering;
 import io.slipway.packages.repository.Catalog;
 import io.slipway.packages.repository.Repositories;
 import io.slipway.packages.repository.StoredPackage;
+import io.slipway.packages.template.TemplatePackage;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -158,7 +159,17 @@ final class ServiceApi {
                 .thenComposeAsync(
                         plan -> deletions(caller, plan, known.join(), refuses)
                                 .thenComposeAsync(
-                                        deletes -> execute(caller, plan, mode, reset, ResourceUrls.of(http), deletes),
+                                        deletes -> located(caller, plan)
+                                                .thenComposeAsync(
+                                                        order -> execute(
+                                                                caller,
+                                                                plan.with(Objects.requireNonNull(order.options())),
+                                                                order,
+                                                                mode,
+                                                                reset,
+                                                                ResourceUrls.of(http),
+                                                                deletes),
+                                                        worker),
                                         worker),
                         worker);
     }
@@ -190,7 +201,20 @@ final class ServiceApi {
             ObjectNode options,
             boolean replace,
             Map<String, String> addresses,
-            @Nullable ObjectNode sent) {}
+            @Nullable ObjectNode sent) {
+        Plan with(ObjectNode others) {
+            return new Plan(installed, current, target, sourceUri, others, replace, addresses, sent);
+        }
+    }
+
+    private CompletableFuture<Rendering.Order> located(Caller caller, Plan plan) {
+        return connections
+                .sites()
+                .locate(
+                        caller,
+                        new Rendering.Order(plan.target, plan.sourceUri, plan.options, appId(plan)),
+                        plan.installed.options().orElseGet(JSON::objectNode));
+    }
 
     private CompletableFuture<Plan> connected(Caller caller, Plan plan) {
         // Options of a wrong type are refused before others are added to them.
@@ -202,15 +226,7 @@ final class ServiceApi {
                         plan.target,
                         Objects.requireNonNullElseGet(plan.sent, JSON::objectNode),
                         plan.options)
-                .thenApply(options -> new Plan(
-                        plan.installed,
-                        plan.current,
-                        plan.target,
-                        plan.sourceUri,
-                        options,
-                        plan.replace,
-                        plan.addresses,
-                        plan.sent));
+                .thenApply(plan::with);
     }
 
     private static Plan plan(Installed installed, Catalog catalog, ServiceUpdateRequest request) {
@@ -232,6 +248,15 @@ final class ServiceApi {
                     sent);
         }
         Catalog.Entry target = catalog.get(current.name(), version);
+        if (TemplatePackage.of(current).isPresent()
+                != TemplatePackage.of(target.definition()).isPresent()) {
+            throw new CosmosException(CosmosError.of(
+                    "BadVersionUpdate",
+                    "Version [" + version + "] of [" + current.name() + "] in the repository ["
+                            + target.source().name()
+                            + "] is another package with the same name; install it beside this one"));
+        }
+        TemplatePackage.of(target.definition()).ifPresent(compose -> compose.dropUnknown(options, current));
         if (!same
                 && !matches(target.stored().upgradesFrom(), current.version())
                 && !matches(current.downgradesTo(), version)) {
@@ -291,7 +316,13 @@ final class ServiceApi {
     }
 
     private CompletableFuture<JsonNode> execute(
-            Caller caller, Plan plan, Mode mode, boolean reset, ResourceUrls urls, List<String> deletes) {
+            Caller caller,
+            Plan plan,
+            Rendering.Order order,
+            Mode mode,
+            boolean reset,
+            ResourceUrls urls,
+            List<String> deletes) {
         ObjectNode resolved = OptionsSchema.resolve(plan.target, plan.options);
         plan.installed
                 .options()
@@ -305,12 +336,9 @@ final class ServiceApi {
                             .ifPresent(earlier -> KeptDefaults.warnings(earlier, config, plan.options)
                                     .forEach(caller.warnings()));
                 }));
-        String appId = appId(plan);
-        ObjectNode rendered = FetchPins.add(
-                Rendering.render(new Rendering.Order(plan.target, plan.sourceUri, plan.options, appId)),
-                plan.addresses);
+        ObjectNode rendered = FetchPins.add(Rendering.render(order), plan.addresses);
         ObjectNode stored = plan.installed.options().orElseGet(JSON::objectNode);
-        AppChanges apps = new AppChanges(plan.installed, renderedBefore(plan, appId), rendered);
+        AppChanges apps = new AppChanges(plan.installed, renderedBefore(plan, order.appId()), rendered);
         apps.keepInstallation();
         if (!reset) {
             apps.keepInstances(!AppChanges.ofOptions(stored, plan.options).isEmpty());

@@ -2,6 +2,7 @@ package io.slipway.packages.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.AppUpdate;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -127,12 +129,17 @@ public final class AppChanges {
 
     /** With the scheduler's defaults. What is not valid is left for it to refuse. */
     private static JsonNode complete(String id, JsonNode app) {
+        return parsed(id, app).<JsonNode>map(AppJson::write).orElse(app);
+    }
+
+    /** Empty if it is not valid. */
+    static Optional<AppDefinition> parsed(String id, JsonNode app) {
         try {
             PathId path = PathId.absolute(id);
             AppUpdate whole = new AppRequests().app(app, path, AppRequests.Kind.WHOLE);
-            return AppJson.write(new GroupScope(path.parent(), null).apply(whole, null, false));
+            return Optional.of(new GroupScope(path.parent(), null).apply(whole, null, false));
         } catch (ValidationFailure | IllegalArgumentException e) {
-            return app;
+            return Optional.empty();
         }
     }
 

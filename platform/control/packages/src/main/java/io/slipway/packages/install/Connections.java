@@ -28,6 +28,7 @@ public final class Connections {
     private final Services services;
     private final Logins logins;
     private final Predicate<String> isTeam;
+    private final Sites sites;
 
     /**
      * @param cluster the API of the leader, once it answers
@@ -38,7 +39,9 @@ public final class Connections {
             HttpTransport marathon,
             CompletableFuture<HttpTransport> cluster,
             Logins logins,
-            Predicate<String> isTeam) {
+            Predicate<String> isTeam,
+            Sites sites) {
+        this.sites = sites;
         this.cluster = cluster.thenApply(leader -> new Upstream(leader, "Master"));
         this.marathon = new Upstream(marathon, "Marathon");
         this.services = services;
@@ -61,6 +64,11 @@ public final class Connections {
                 ? closed
                 : around(caller, id, named(needed, given))
                         .thenCombine(closed, (around, options) -> around.connect(needed, options));
+    }
+
+    /** What Compose templates find in the cluster. */
+    public Sites sites() {
+        return sites;
     }
 
     public CompletableFuture<Boolean> hasTls() {

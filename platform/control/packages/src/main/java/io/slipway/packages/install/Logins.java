@@ -2,12 +2,14 @@ package io.slipway.packages.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.slipway.compose.template.GeneratedSecret;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.CosmosException;
 import io.slipway.http.HttpTransport;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.packages.render.Rendering;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,6 +36,7 @@ public final class Logins {
     private final Supplier<String> nodeKey;
     private final OwnAccounts accounts;
     private final Ids ids;
+    private final Clock clock;
     private final Executor worker;
 
     /** @param worker computes the hashes */
@@ -44,7 +47,9 @@ public final class Logins {
             Supplier<String> nodeKey,
             OwnAccounts accounts,
             Ids ids,
+            Clock clock,
             Executor worker) {
+        this.clock = clock;
         this.nodeKey = nodeKey;
         this.accounts = accounts;
         this.secrets = new Upstream(secrets, "Secrets");
@@ -80,7 +85,7 @@ public final class Logins {
         String id = Rendering.id(rendered);
         boolean provides = rendered.findValue(ServiceLabels.PASSWORD) != null;
         List<String> provided = Stream.concat(
-                        generated(caller, id).keySet().stream(),
+                        generated(caller, rendered).keySet().stream(),
                         Stream.of("", "-hash", USERS)
                                 .filter(_ -> provides)
                                 .map(end -> id.substring(1) + "/password" + end))
@@ -93,22 +98,41 @@ public final class Logins {
     }
 
     /** The secrets that are created once if a package uses them, by their paths. */
-    private Map<String, Supplier<CompletableFuture<String>>> generated(Caller caller, String id) {
+    private Map<String, Supplier<CompletableFuture<String>>> generated(Caller caller, JsonNode rendered) {
+        String id = Rendering.id(rendered);
         Map<String, Supplier<CompletableFuture<String>>> all = new TreeMap<>();
         all.put(id.substring(1) + "/backup-key", () -> CompletableFuture.completedFuture(ids.hex(PASSWORD_BYTES)));
         all.put(id.substring(1) + "/node-key", () -> CompletableFuture.supplyAsync(nodeKey, worker));
         accounts.roles(caller, id)
                 .forEach(role -> all.put(
                         OwnAccounts.secret(id, role), () -> accounts.newToken().apply(id, role)));
+        String folder = id.substring(1) + "/";
+        rendered.findValuesAsText("source").stream()
+                .filter(path -> path.startsWith(folder))
+                .forEach(path -> GeneratedSecret.of(path.substring(folder.length()))
+                        .ifPresent(secret -> all.put(path, () -> value(caller, secret, rendered))));
         return all;
+    }
+
+    private CompletableFuture<String> value(Caller caller, GeneratedSecret secret, JsonNode rendered) {
+        if (!secret.isToken()) {
+            return CompletableFuture.completedFuture(secret.random(ids.random()));
+        }
+        String key = rendered.findValues("secrets").stream()
+                .map(all -> all.path(GeneratedSecret.SIGNING_KEY).path("source"))
+                .filter(JsonNode::isTextual)
+                .map(JsonNode::asText)
+                .findFirst()
+                .orElse(Rendering.id(rendered).substring(1) + "/" + GeneratedSecret.SIGNING_KEY);
+        return create(caller, key, ids.hex(PASSWORD_BYTES)).thenApply(value -> secret.token(value, clock.now()));
     }
 
     /** Provides what a rendered app or group needs. Fails with a {@link CosmosException}. */
     public CompletableFuture<Void> provide(Caller caller, JsonNode rendered) {
         List<String> used = rendered.findValuesAsText("source");
-        return CompletableFuture.allOf(generated(caller, Rendering.id(rendered)).entrySet().stream()
+        return CompletableFuture.allOf(generated(caller, rendered).entrySet().stream()
                         .filter(secret -> used.contains(secret.getKey())
-                                && secret.getKey().matches(FOLDERS + "[a-z-]+")
+                                && secret.getKey().matches(FOLDERS + "[\\w-]+")
                                 && !exists.test(secret.getKey()))
                         .map(secret ->
                                 secret.getValue().get().thenCompose(value -> create(caller, secret.getKey(), value)))

@@ -14,6 +14,8 @@ import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.PackageDefinition;
 import io.slipway.packages.options.Merging;
 import io.slipway.packages.options.OptionsSchema;
+import io.slipway.packages.template.Site;
+import io.slipway.packages.template.TemplatePackage;
 import io.slipway.runtime.text.DnsLabels;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +42,24 @@ public final class Rendering {
             PackageDefinition definition,
             String sourceUri,
             @Nullable ObjectNode options,
-            @Nullable String appId) {}
+            @Nullable String appId,
+            Site site) {
+        /** For no particular cluster. */
+        public Order(
+                PackageDefinition definition, String sourceUri, @Nullable ObjectNode options, @Nullable String appId) {
+            this(definition, sourceUri, options, appId, Site.ASSUMED);
+        }
+
+        /** Returns a copy with other options. */
+        public Order with(ObjectNode others) {
+            return new Order(definition, sourceUri, others, appId, site);
+        }
+    }
+
+    /** Whether a package has an app or a group, and not only command-line tools. */
+    public static boolean hasApp(PackageDefinition definition) {
+        return definition.template().isPresent() || definition.json().has(TemplatePackage.FIELD);
+    }
 
     /** Whether the result is a group of apps. */
     public static boolean isGroup(JsonNode rendered) {
@@ -52,8 +71,10 @@ public final class Rendering {
      */
     public static ObjectNode render(Order order) {
         PackageDefinition definition = order.definition;
-        String text = Template.render(template(definition), context(order), definition.name());
-        ObjectNode rendered = parsed(definition, text);
+        ObjectNode rendered = TemplatePackage.of(definition)
+                .map(compose -> compose.render(compose.id(order.options, order.appId), order.options, order.site))
+                .orElseGet(() ->
+                        parsed(definition, Template.render(template(definition), context(order), definition.name())));
         if (order.appId != null) {
             rename(rendered, order.appId);
         }
@@ -116,6 +137,9 @@ public final class Rendering {
                 .config()
                 .map(config -> config.path(OptionsSchema.NOTES).textValue())
                 .map(notes -> Template.render(notes, context, order.definition.name()))
+                .or(() -> TemplatePackage.of(order.definition)
+                        .map(compose ->
+                                compose.notes(compose.id(order.options, order.appId), order.options, order.site)))
                 .or(order.definition::postInstallNotes);
     }
 

@@ -1,5 +1,11 @@
 package io.slipway.packages.repository;
 
+import io.slipway.artifacts.archive.ArchiveLimits;
+import io.slipway.artifacts.archive.Archives;
+import io.slipway.artifacts.transfer.ArtifactException;
+import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.cosmosapi.PackageDefinition;
+import io.slipway.runtime.files.FileTree;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,12 +13,14 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
- * A repository in the file system: a folder of package sources, a ZIP archive of such a folder, or a file with the JSON
- * of a repository.
+ * A repository in the file system: a folder of package sources or Compose templates, an archive of such a folder, or a
+ * file with the JSON of a repository.
  */
 final class LocalRepository {
     private static final int DEPTH = 6;
@@ -26,7 +34,7 @@ final class LocalRepository {
     /** A string that changes whenever the content changes. */
     String fingerprint() throws IOException {
         return Files.isDirectory(path)
-                ? new SourceFolder(path).fingerprint()
+                ? new SourceFolder(TemplateFolder.within(path)).fingerprint()
                 : Files.size(path) + " " + Files.getLastModifiedTime(path).toMillis();
     }
 
@@ -38,14 +46,17 @@ final class LocalRepository {
      */
     PackageJson.Content read(LongConsumer sizes) throws IOException {
         if (Files.isDirectory(path)) {
-            return of(new SourceFolder(path), sizes);
+            return of(path, sizes);
         }
         if (isZip()) {
             try (FileSystem zip = FileSystems.newFileSystem(path)) {
                 Path root = zip.getPath("/");
                 checkSize(root);
-                return of(new SourceFolder(root), sizes);
+                return of(root, sizes);
             }
+        }
+        if (Archives.isArchive(path.toString())) {
+            return ofTar(sizes);
         }
         try (InputStream in =
                 new LimitedStream(new BufferedInputStream(Files.newInputStream(path)), RemoteRepository.MAX_BYTES)) {
@@ -53,8 +64,32 @@ final class LocalRepository {
         }
     }
 
-    private static PackageJson.Content of(SourceFolder source, LongConsumer sizes) throws IOException {
-        return new PackageJson.Content(source.read(sizes), source.locks());
+    private PackageJson.Content ofTar(LongConsumer sizes) throws IOException {
+        Path unpacked = Files.createTempDirectory("slipway-repository");
+        try {
+            long most = RemoteRepository.MAX_BYTES;
+            Archives.extract(
+                    path,
+                    String.valueOf(path.getFileName()),
+                    unpacked,
+                    new ArchiveLimits(ArchiveLimits.DEFAULT.entries(), most, most, 1),
+                    new Cancellation());
+            return of(unpacked, sizes);
+        } catch (ArtifactException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        } finally {
+            FileTree.delete(unpacked);
+        }
+    }
+
+    private static PackageJson.Content of(Path root, LongConsumer sizes) throws IOException {
+        SourceFolder source = new SourceFolder(TemplateFolder.within(root));
+        List<StoredPackage> packages = new ArrayList<>(source.read(sizes));
+        for (PackageDefinition template : TemplateFolder.read(root)) {
+            packages.add(StoredPackage.of(template));
+            sizes.accept(packages.getLast().size());
+        }
+        return new PackageJson.Content(packages, source.locks());
     }
 
     private boolean isZip() throws IOException {

@@ -1,10 +1,12 @@
 package io.slipway.packages.repository;
 
+import io.slipway.artifacts.archive.Archives;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.MediaType;
 import io.slipway.cosmosapi.MediaTypes;
 import io.slipway.cosmosapi.Repository;
+import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
@@ -13,9 +15,12 @@ import java.io.PushbackInputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -66,7 +71,9 @@ final class RemoteRepository {
      */
     CompletableFuture<Answer> fetch(Repository repository, String tag, LongConsumer sizes) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(repository.uri()))
-                .header("Accept", String.join(", ", MediaTypes.REPOSITORY))
+                .header(
+                        "Accept",
+                        archiveName(repository).isPresent() ? "*/*" : String.join(", ", MediaTypes.REPOSITORY))
                 .header("Accept-Encoding", "gzip")
                 .header("User-Agent", userAgent);
         if (!tag.isEmpty()) {
@@ -92,7 +99,12 @@ final class RemoteRepository {
             String tag = response.headers().firstValue("ETag").orElse("");
             try (InputStream begun = begun(body, sizes);
                     InputStream plain = new LimitedStream(unpacked(response, begun), MAX_BYTES)) {
-                return new Answer(PackageJson.repository(plain, sizes), tag, true);
+                return new Answer(
+                        archiveName(repository).isPresent()
+                                ? archive(repository, plain, sizes)
+                                : PackageJson.repository(plain, sizes),
+                        tag,
+                        true);
             }
         } catch (PackageJson.NotJson e) {
             throw unusable(repository, "JsonParsingError", e);
@@ -100,6 +112,23 @@ final class RemoteRepository {
             throw unusable(repository, "JsonDecodingError", e);
         } catch (IOException e) {
             throw new CosmosException(unreachable(repository, e), e);
+        }
+    }
+
+    private static Optional<String> archiveName(Repository repository) {
+        return Optional.of(URI.create(repository.uri()).getPath().replaceFirst(".*/", ""))
+                .filter(Archives::isArchive);
+    }
+
+    private static PackageJson.Content archive(Repository repository, InputStream body, LongConsumer sizes)
+            throws IOException {
+        Path folder = Files.createTempDirectory("slipway-repository");
+        try {
+            Path file = folder.resolve(archiveName(repository).orElseThrow());
+            Files.copy(body, file);
+            return new LocalRepository(file).read(sizes);
+        } finally {
+            FileTree.delete(folder);
         }
     }
 
@@ -124,11 +153,12 @@ final class RemoteRepository {
                     .with("repository", repository.uri()));
         }
         String type = response.headers().firstValue("Content-Type").orElse("");
-        if (!ACCEPTED.contains(MediaType.parse(type))) {
+        if (archiveName(repository).isEmpty() && !ACCEPTED.contains(MediaType.parse(type))) {
             throw new CosmosException(CosmosError.of(
                             "UnsupportedContentType",
                             "Repository [" + repository.name() + "] at [" + repository.uri() + "] answered with content"
-                                    + " type [" + type + "], expected one of " + MediaTypes.REPOSITORY)
+                                    + " type [" + type + "], expected one of " + MediaTypes.REPOSITORY
+                                    + ", or the address of an archive such as main.zip")
                     .with("actual", type));
         }
     }

@@ -7,6 +7,7 @@ import io.slipway.cosmosapi.RepositoryAddRequest;
 import io.slipway.cosmosapi.RepositoryDeleteRequest;
 import io.slipway.packages.bundle.BundleStore;
 import io.slipway.replication.Decision;
+import io.slipway.replication.FormatLevel;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.loop.EventLoop;
@@ -69,6 +70,11 @@ public final class Repositories {
                 remote.keep);
     }
 
+    /** Whether the cluster's upgrade is finalized, so that no node runs an earlier release. */
+    public boolean isFinalized() {
+        return shell.formatLevel() == FormatLevel.LATEST;
+    }
+
     /** The list as this master knows it; on a follower it may be slightly out of date. */
     public List<Repository> known() {
         return core.repositories();
@@ -127,7 +133,9 @@ public final class Repositories {
         }
     }
 
-    /** An error status of a repository that is being added is a mistake in the request, so the status becomes 400. */
+    /**
+     * An error status of a repository that is being added is a mistake in the request, so the status becomes 400.
+     */
     private static RuntimeException whileAdding(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof CosmosException known && known.error().type().equals("UniverseClientHttpError")) {

@@ -41,7 +41,7 @@ public record AppFiles(Map<String, String> uris, Set<String> images, Set<String>
                 .resource()
                 .ifPresent(resource ->
                         resource.at("/assets/container/docker").forEach(image -> files.images.add(image.asText())));
-        if (definition.template().isPresent()) {
+        if (Rendering.hasApp(definition)) {
             files.collect(Rendering.render(new Rendering.Order(definition, "file:///", options, null)));
         }
         return files;

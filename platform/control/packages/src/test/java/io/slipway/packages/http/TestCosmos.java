@@ -90,7 +90,9 @@ final class TestCosmos implements AutoCloseable {
                         new OwnAccounts(
                                 _ -> admin,
                                 Set.of("bank", "shop")::contains,
-                                (id, _) -> CompletableFuture.completedFuture("the token of " + id))));
+                                (id, _) -> CompletableFuture.completedFuture("the token of " + id)),
+                        new LoopbackTransport(_ -> CompletableFuture.completedStage(HttpResponse.empty(404))),
+                        _ -> List.of()));
         log.start();
         packages.connect(new LoopbackTransport(request -> CompletableFuture.completedStage(about(request))));
     }

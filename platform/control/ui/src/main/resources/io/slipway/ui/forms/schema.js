@@ -3,10 +3,12 @@ import { isObject } from '../core/json.js';
 
 const LONG = 80;
 
+const isText = schema => [schema.type].flat()[0] === 'string';
+
 function typeOf(schema) {
   if (schema.type === 'boolean') return 'check';
   if (schema.type === 'integer' || schema.type === 'number') return 'number';
-  if (schema.type !== 'string' && !schema.enum) return 'json';
+  if (!isText(schema) && !schema.enum) return 'json';
   return schema.media || String(schema.default ?? '').length > LONG ? 'long' : 'text';
 }
 
@@ -18,7 +20,7 @@ function fieldOf(schema, path, label, required) {
     type: typeOf(schema),
     help: schema.description,
     fallback: schema.default,
-    keepEmpty: schema.type === 'string' && Boolean(schema.default),
+    keepEmpty: isText(schema) && Boolean(schema.default),
     options: schema.enum,
     whole: schema.type === 'integer',
     min: schema.minimum,

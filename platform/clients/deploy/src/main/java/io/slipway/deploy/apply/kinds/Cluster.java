@@ -9,6 +9,7 @@ import io.slipway.client.Secret;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Team;
 import io.slipway.client.json.Json;
+import io.slipway.compose.template.GeneratedSecret;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.file.References;
 import io.slipway.deploy.Caller;
@@ -291,6 +292,7 @@ public final class Cluster {
         boolean own = Source.isWithin("/" + path, object.id());
         if (own
                 && !path.matches(".*/(password(-hash)?|backup-key)")
+                && GeneratedSecret.of(path.replaceFirst(".*/", "")).isEmpty()
                 && !secrets().containsKey(path)
                 && !declaresSecret(path)) {
             throw noSecret(object, path);

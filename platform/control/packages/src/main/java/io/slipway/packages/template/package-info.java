@@ -1,0 +1,5 @@
+/** Packages that are Compose templates. */
+@NullMarked
+package io.slipway.packages.template;
+
+import org.jspecify.annotations.NullMarked;
