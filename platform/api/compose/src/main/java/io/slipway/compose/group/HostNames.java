@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * The host names at which edge serves one port of a service.
  *
  * @param port in the container
- * @param path how the paths of its requests begin, which edge removes; empty for all
+ * @param path how the paths of its requests begin; empty for all
  * @param ofOption whether they come from {@code --host}, and not from {@code x-slipway}
  */
 public record HostNames(List<String> hosts, int port, String path, boolean ofOption, Yaml from) {
@@ -142,7 +142,7 @@ public record HostNames(List<String> hosts, int port, String path, boolean ofOpt
         draft.label(prefix + "VHOST", names, from);
         if (!path.isEmpty()) {
             draft.label(prefix + "PATH", path, from);
-            draft.label(prefix + "HTTP_BACKEND_PROXYPASS_PATH", path, from);
+            
         }
         if (draft.get("labels/" + prefix + "PORT").isMissing()) {
             draft.label(prefix + "PORT", "0", from);

@@ -23,7 +23,7 @@ public record Variable(String name, String usual, boolean required, boolean need
 
     /** All of them, in the order of their first use. */
     public static List<Variable> of(Template template) {
-        boolean ofCoolify = template.header("category").isPresent();
+        boolean ofCoolify = template.header("(?:category|logo)").isPresent();
         Map<String, Variable> all = new LinkedHashMap<>();
         Yaml document = template.document();
         Stream<Yaml> passed = Stream.concat(
