@@ -40,6 +40,7 @@ class GuidesSystemTest {
             "docs/apps/jobs.md",
             "docs/apps/logs.md",
             "docs/apps/packages.md",
+            "docs/apps/templates.md",
             "docs/apps/scaling.md",
             "docs/ci/strategies.md",
             "docs/cluster/quota.md",
