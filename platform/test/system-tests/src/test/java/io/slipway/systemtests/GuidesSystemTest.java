@@ -20,7 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands of the guides that need only {@code slipway up}, in their order and unchanged except for the address. */
+/**
+ * The commands of the guides that need only {@code slipway up}, in their order and unchanged except for the address.
+ */
 @SystemTest(part = Part.SERVICES, defaultPorts = true)
 @Needs({Need.CURL, Need.LOOPBACK_ADDRESSES})
 class GuidesSystemTest {
@@ -40,7 +42,6 @@ class GuidesSystemTest {
             "docs/apps/jobs.md",
             "docs/apps/logs.md",
             "docs/apps/packages.md",
-            "docs/apps/templates.md",
             "docs/apps/scaling.md",
             "docs/ci/strategies.md",
             "docs/cluster/quota.md",
@@ -57,7 +58,7 @@ class GuidesSystemTest {
 
     @Test
     void apps() throws IOException {
-        follow(APPS);
+        follow(Stream.concat(APPS.stream(), Stream.of("docs/apps/templates.md")).toList());
     }
 
     @Test

@@ -192,9 +192,11 @@ public final class TemplateTranslation {
                 .forEach(same -> {
                     Address first = same.getFirst();
                     if (facts.edge().isEmpty()) {
-                        throw first.at()
-                                .wrong("the host " + host(first.name()) + " needs 'slipway package install edge'");
-                    } else if (same.stream().anyMatch(one -> !one.path().equals(first.path()))) {
+                        // No error, because a folder that also has edge is planned before that is installed.
+                        notes.add(
+                                first.at(), host(first.name()) + " only answers after 'slipway package install edge'");
+                    }
+                    if (same.stream().anyMatch(one -> !one.path().equals(first.path()))) {
                         throw first.at()
                                 .wrong("port " + first.port() + " has several paths; edge serves one for a port");
                     }

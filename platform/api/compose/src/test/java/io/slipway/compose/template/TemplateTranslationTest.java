@@ -172,8 +172,13 @@ class TemplateTranslationTest {
                                 real(true, Optional.of(new Target.Edge("external", 8080, 8443, List.of()))))
                         .urls())
                 .containsExactly("http://web.localhost:8080");
-        assertThatThrownBy(() -> TemplateTranslation.of(web, host("web.example.com"), real(false, Optional.empty())))
-                .hasMessageContaining("needs 'slipway package install edge'");
+        assertThat(TemplateTranslation.of(web, host("web.example.com"), real(false, Optional.empty()))
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("only answers after 'slipway package install edge'");
+        assertThatThrownBy(() -> TemplateTranslation.of(web, host("localhost:8080"), real(false, Optional.empty())))
+                .hasMessageContaining("needs edge and a host name");
     }
 
     @Test

@@ -90,7 +90,7 @@ public final class Repositories {
             List<CompletableFuture<RepositoryContent>> reads =
                     repositories.stream().map(cache::contents).toList();
             return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new))
-                    .thenApply(unused -> Catalog.of(
+                    .thenApply(_ -> Catalog.of(
                             reads.stream().map(CompletableFuture::join).toList()));
         });
     }
@@ -103,11 +103,11 @@ public final class Repositories {
         RepositoryAddress.check(request.repository().uri());
         CompletableFuture<List<Repository>> fits =
                 shell.submit((core, now) -> Decision.reply(core.add(request).reply()));
-        return fits.thenCompose(unused -> cache.readNow(request.repository()))
+        return fits.thenCompose(_ -> cache.readNow(request.repository()))
                 .exceptionally(failure -> {
                     throw whileAdding(failure);
                 })
-                .thenCompose(unused -> shell.submit((core, now) -> core.add(request)))
+                .thenCompose(_ -> shell.submit((core, now) -> core.add(request)))
                 .whenComplete((list, failure) -> {
                     logChange("added", request.repository().toString(), failure == null);
                     if (failure != null) {

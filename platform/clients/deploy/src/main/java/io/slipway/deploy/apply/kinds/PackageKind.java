@@ -283,7 +283,7 @@ final class PackageKind extends ObjectKind {
         cluster.refresh();
     }
 
-    /** A package finds those that it uses at its installation, by their names. */
+    /** A package finds those that it uses at its installation, by their names. A Compose template uses edge. */
     @Override
     public List<String> mentions(Declared object) {
         Set<String> used = !present(object.id()).isMissing()
@@ -293,9 +293,12 @@ final class PackageKind extends ObjectKind {
                                 .text("")
                                 .replaceFirst("^/", ""))
                         .collect(Collectors.toSet());
+        boolean needsEdge = present(object.id()).isMissing()
+                && described(object, object.json()).get("compose").isObject();
         Stream<Declared> others = cluster.source
                 .of(ObjectType.PACKAGE)
-                .filter(other -> used.contains(other.json().get("package").text("")));
+                .filter(other -> used.contains(other.json().get("package").text(""))
+                        || (needsEdge && other.json().get("package").text("").equals("edge")));
         return Stream.concat(texts(object.json().get(OPTIONS)), others.map(Declared::id))
                 .toList();
     }
