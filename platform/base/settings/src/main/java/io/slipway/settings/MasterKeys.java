@@ -9,6 +9,8 @@ import java.util.Optional;
 /** The settings of {@code slipway master}. */
 public final class MasterKeys {
     private static final Duration PING_MAX = Duration.ofSeconds(30);
+    private static final Duration ELECTION_MIN = Duration.ofMillis(1500);
+    private static final Duration ELECTION_MAX = Duration.ofSeconds(10);
 
     public static final Setting<Path> HOME = CommonKeys.home("master");
     public static final Setting<Integer> PORT = CommonKeys.port(7070);
@@ -78,6 +80,15 @@ public final class MasterKeys {
                             + " to a cluster, instead of starting a new one. Set it for every master that is not an"
                             + " initial one, and for an initial master that lost its disk.")
             .or("false");
+    public static final Setting<Duration> ELECTION_TIMEOUT = Setting.duration(
+                    "election-timeout",
+                    "How long the masters wait for a silent leader before they elect another: between this time and"
+                            + " twice as long. Raise it on all masters if slow machines change the leader needlessly;"
+                            + " a lost leader is then replaced later.")
+            .only(
+                    "a time span from 1500ms to 10s",
+                    time -> time.compareTo(ELECTION_MIN) >= 0 && time.compareTo(ELECTION_MAX) <= 0)
+            .or("1500ms");
     public static final Setting<String> CLUSTER_ID = Setting.of(
                     "cluster-id",
                     "1 to 64 letters, digits, dots, dashes and underscores",
@@ -208,6 +219,7 @@ public final class MasterKeys {
             MEMBER_ID,
             MEMBERS,
             JOIN,
+            ELECTION_TIMEOUT,
             CLUSTER_ID,
             CLUSTER_NAME,
             AUTH,

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Follower} rule of the path says. Everything else, and everything on the leader, goes to the APIs of this master.
  * Thread-safe.
  *
- * <p>While there is no leader, requests wait for one, as long as an election takes ({@link #ELECTION_LIMIT}). After
+ * <p>While there is no leader, requests wait for one, as long as an election takes. After
  * that, writes get 503 with {@code Retry-After}, which says that nothing was changed. Reads of the replicated state get
  * what this master knows, marked with {@link #STALE}. A request that was interrupted on its way to the leader is sent
  * again, to the next leader too, if it is repeatable ({@link Idempotency}). Any other gets 502, because nobody knows
@@ -39,8 +39,8 @@ public final class LeaderForwarder implements HttpHandler {
     /** The leader's front door, in its own responses at the paths where followers redirect. */
     static final String LEADER = "X-Slipway-Leader";
 
-    /** How long requests wait for a new leader, counted from the loss of the old one. */
-    static final Duration ELECTION_LIMIT = Duration.ofSeconds(6);
+    /** Less than clients wait for a response, so that they learn that nothing was changed. */
+    private static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
     private static final Duration CHECK_PERIOD = Duration.ofMillis(500);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
@@ -58,6 +58,10 @@ public final class LeaderForwarder implements HttpHandler {
     private final EventLoop loop;
     private final Ids ids;
     private final LongSupplier nanos;
+
+    /** How long requests wait for a new leader, counted from the loss of the old one. */
+    private final long waitNanos;
+
     private volatile long leaderKnownNanos;
 
     /**
@@ -69,6 +73,7 @@ public final class LeaderForwarder implements HttpHandler {
      * @param network how other masters are reached
      * @param self the front door of this master, {@code host:port}
      * @param ids generates keys for requests that may have to be sent again
+     * @param electionTimeout of the log; an election is over after four of them
      */
     public LeaderForwarder(
             PathTable paths,
@@ -77,12 +82,13 @@ public final class LeaderForwarder implements HttpHandler {
             EventLoop loop,
             Function<URI, HttpTransport> network,
             String self,
-            Ids ids) {
+            Ids ids, Duration electionTimeout) {
         this.paths = paths;
         this.leadership = leadership;
         this.local = local;
         this.loop = loop;
         this.ids = ids;
+        this.waitNanos = Math.min(4 * electionTimeout.toNanos(), WAIT_MAX.toNanos());
         this.client = new ForwardingClient(network, self);
         this.nanos = loop.clock()::nanoTime;
         this.leaderKnownNanos = nanos.getAsLong();
@@ -124,7 +130,7 @@ public final class LeaderForwarder implements HttpHandler {
                 && !(leadership.leader() instanceof LeaderLocation.Local)) {
             return stale(request, CLIENT_ACCEPTS_STALE);
         }
-        long endNanos = nanos.getAsLong() + ELECTION_LIMIT.toNanos();
+        long endNanos = nanos.getAsLong() + waitNanos;
         return serve(new Pending(Idempotency.withKey(request, ids), rule, endNanos, ""));
     }
 
@@ -231,7 +237,7 @@ public final class LeaderForwarder implements HttpHandler {
     /** How long a request that may wait until {@code endNanos} still waits for a leader. */
     private Duration timeLeft(long endNanos) {
         long now = nanos.getAsLong();
-        long left = Math.min(endNanos - now, leaderKnownNanos + ELECTION_LIMIT.toNanos() - now);
+        long left = Math.min(endNanos - now, leaderKnownNanos + waitNanos - now);
         return left <= 0 ? Duration.ZERO : Duration.ofNanos(left);
     }
 

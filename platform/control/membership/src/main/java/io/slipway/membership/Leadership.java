@@ -42,7 +42,7 @@ public final class Leadership {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
     private static final Duration CHECK_PERIOD = Duration.ofMillis(20);
 
-    /** The others wait 1.5 s before they elect another leader. Less than that by the time a response can take. */
+    /** The others wait at least 1.5 s before they elect a leader. Less than that by the time a response can take. */
     private static final long CONFIRMED_MS = 1_200;
 
     private static final int WAITING_MAX = 2_000;

@@ -34,6 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The forwarder of master m1 in simulated time, with a log and a leader that the test controls. */
 class LeaderForwarderTest {
+    /** Not the default, so that the waits have to follow it. */
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(4);
+
     private static final URI OTHER = URI.create("http://10.0.0.2:7070");
     private static final Duration SOON = Duration.ofSeconds(1);
 
@@ -68,7 +71,8 @@ class LeaderForwarderTest {
             loop,
             Leader::new,
             "10.0.0.1:7070",
-            new Ids(new Random(1)));
+            new Ids(new Random(1)),
+            ELECTION_TIMEOUT);
 
     /** A log that the test controls. */
     private static final class ScriptedLog implements ReplicatedLog {
@@ -217,7 +221,9 @@ class LeaderForwarderTest {
 
         majoritySilentMs = 1_300;
         CompletableFuture<HttpResponse> long_ = ask("GET", "/v2/apps");
-        time.advance(LeaderForwarder.ELECTION_LIMIT.plus(SOON));
+        time.advance(ELECTION_TIMEOUT.multipliedBy(3));
+        assertThat(long_).isNotDone();
+        time.advance(ELECTION_TIMEOUT.plus(SOON));
         assertThat(header(long_, LeaderForwarder.STALE)).contains("does not hear from a majority");
     }
 
@@ -348,7 +354,7 @@ class LeaderForwarderTest {
     void withoutALeaderWritesAreRefusedAndReadsAreStale() {
         CompletableFuture<HttpResponse> write = ask("POST", "/v2/apps");
         CompletableFuture<HttpResponse> read = ask("GET", "/v2/apps");
-        time.advance(LeaderForwarder.ELECTION_LIMIT.plus(SOON));
+        time.advance(ELECTION_TIMEOUT.multipliedBy(4).plus(SOON));
 
         assertThat(write.join().status()).isEqualTo(503);
         assertThat(header(write, "Retry-After")).isEqualTo("1");
@@ -420,11 +426,11 @@ class LeaderForwarderTest {
     @Test
     void reportsAnUnknownOutcomeWhenNoLeaderAnswersInTime() {
         followM2();
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < 200; i++) {
             answers.add(CompletableFuture.failedFuture(new IOException("the connection broke")));
         }
         CompletableFuture<HttpResponse> write = ask("POST", "/v2/apps");
-        time.advance(LeaderForwarder.ELECTION_LIMIT.plus(SOON));
+        time.advance(ELECTION_TIMEOUT.multipliedBy(4).plus(SOON));
 
         assertThat(write.join().status()).isEqualTo(502);
         assertThat(text(write)).contains("Whether the request took effect is not known");

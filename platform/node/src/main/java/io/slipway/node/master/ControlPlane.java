@@ -193,7 +193,8 @@ public final class ControlPlane {
                 base.shared().loop(),
                 master -> new NetworkTransport(master, CONNECT_LIMIT, ANSWER_LIMIT, tls),
                 base.config().frontDoor().getRawAuthority(),
-                base.shared().ids());
+                base.shared().ids(),
+                base.config().membership().electionTimeout());
         agents.complete(routes);
         guarded.complete(auth().gate(local));
         forwarding.complete(forwarder);

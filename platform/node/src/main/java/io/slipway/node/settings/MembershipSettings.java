@@ -9,6 +9,7 @@ import io.slipway.runtime.config.Values;
 import io.slipway.settings.MasterKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +22,9 @@ import java.util.Set;
  * @param members all masters of a new cluster; for a master that joins, at least itself; empty for a single master
  * @param joining whether this master waits for the others to add it, instead of creating a new cluster
  * @param cluster the id of the cluster
+ * @param electionTimeout how long this master waits for a silent leader at least
  */
-public record MembershipSettings(String self, List<Member> members, boolean joining, String cluster) {
+public record MembershipSettings(String self, List<Member> members, boolean joining, String cluster, Duration electionTimeout) {
     /** A file in a home with a restored backup: its master started alone, whatever {@code members} says. */
     public static final String RESTORED = "restored";
 
@@ -33,7 +35,7 @@ public record MembershipSettings(String self, List<Member> members, boolean join
 
     /** A single master that no other can join. */
     public static MembershipSettings single() {
-        return new MembershipSettings("1", List.of(), false, RaftLogConfig.DEFAULT_CLUSTER);
+        return new MembershipSettings("1", List.of(), false, RaftLogConfig.DEFAULT_CLUSTER, RaftLogConfig.ELECTION_TIMEOUT);
     }
 
     /** Reads them and adds everything that is wrong to {@code problems}. */
@@ -44,7 +46,11 @@ public record MembershipSettings(String self, List<Member> members, boolean join
                         .map(one -> new Member(one.id(), one.host(), one.port()))
                         .toList(),
                 values.get(MasterKeys.JOIN),
-                values.get(MasterKeys.CLUSTER_ID));
+                values.get(MasterKeys.CLUSTER_ID),
+                // A master without members has no elections, and must stay equal to single().
+                values.get(MasterKeys.MEMBERS).isEmpty()
+                        ? RaftLogConfig.ELECTION_TIMEOUT
+                        : values.get(MasterKeys.ELECTION_TIMEOUT));
         settings.check(listen, problems);
         return settings;
     }
@@ -113,7 +119,7 @@ public record MembershipSettings(String self, List<Member> members, boolean join
 
     /** The same for a home into which a backup is restored. */
     public MembershipSettings restored() {
-        return new MembershipSettings(self, own().map(List::of).orElse(List.of()), false, cluster);
+        return new MembershipSettings(self, own().map(List::of).orElse(List.of()), false, cluster, electionTimeout);
     }
 
     /** The log in {@code home}. @throws io.slipway.runtime.config.ConfigException when the settings are not valid */
@@ -125,8 +131,9 @@ public record MembershipSettings(String self, List<Member> members, boolean join
     /** The log in {@code folder}. @throws io.slipway.runtime.config.ConfigException when the settings are not valid */
     public RaftLogConfig log(Path folder) {
         Member own = own().orElse(new Member(self, "127.0.0.1", 0));
-        return joining
+        RaftLogConfig log = joining
                 ? RaftLogConfig.joining(folder, cluster, own)
                 : RaftLogConfig.founding(folder, cluster, self, members.isEmpty() ? List.of(own) : members);
+        return log.withElectionTimeout(electionTimeout);
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.replication.raft;
 
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -42,7 +43,27 @@ final class GrpcRpc implements RpcType {
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             contacts.sendsTo(follower);
-            return super.newLogAppender(server, state, follower);
+            return new SteadyAppender(server, state, follower);
+        }
+    }
+
+    /**
+     * Sends heartbeats as with the shortest election time-out. Ratis would stretch them with a longer one, and a leader
+     * needs recent ones to serve reads and to tell which members are down.
+     */
+    private static final class SteadyAppender extends GrpcLogAppender {
+        private static final long HEARTBEAT_MS = RaftLogConfig.ELECTION_TIMEOUT.toMillis() / 2;
+
+        private SteadyAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+            super(server, state, follower);
+        }
+
+        @Override
+        public long getHeartbeatWaitTimeMs() {
+            long dueMs = Math.max(
+                    HEARTBEAT_MS - getFollower().getLastRpcResponseTime().elapsedTimeMs(),
+                    HEARTBEAT_MS / 2 - getFollower().getLastHeartbeatSendTime().elapsedTimeMs());
+            return Math.min(dueMs, super.getHeartbeatWaitTimeMs());
         }
     }
 }

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param startTimeout the maximum duration of {@link RaftLog#start}; default 60 s
  * @param tls authenticates members; by default, everyone who can reach the port is accepted
  * @param cipher has the keys of an encrypted log; a new log is encrypted if it has any
+ * @param electionTimeout how long a follower waits for its leader at least; not below {@link #ELECTION_TIMEOUT}
  */
 public record RaftLogConfig(
         Path folder,
@@ -32,9 +33,16 @@ public record RaftLogConfig(
         long snapshotAfterBytes,
         Duration startTimeout,
         Optional<LogTls> tls,
-        LogCipher cipher) {
+        LogCipher cipher,
+        Duration electionTimeout) {
     /** The default name of the cluster. */
     public static final String DEFAULT_CLUSTER = "slipway";
+
+    /**
+     * The default and shortest election time-out. It is longer than a flush on a busy disk takes; a shorter one would
+     * replace leaders that wait for their disk. Leaders rely on it for reads, whatever the other members have set.
+     */
+    public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(1500);
 
     private static final long SNAPSHOT_AFTER_BYTES = 8 * 1024 * 1024;
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
@@ -83,6 +91,9 @@ public record RaftLogConfig(
         }
         problems.check(ids.contains(self), "self '" + self + "' is not among the members");
         problems.check(snapshotAfterBytes > 0, "snapshot-after-bytes " + snapshotAfterBytes + ": expected 1 or more");
+        problems.check(
+                electionTimeout.compareTo(ELECTION_TIMEOUT) >= 0,
+                "election-timeout " + electionTimeout.toMillis() + "ms: expected 1500ms or more");
         problems.throwIfAny();
     }
 
@@ -115,7 +126,7 @@ public record RaftLogConfig(
                 snapshotAfterBytes,
                 startTimeout,
                 Optional.empty(),
-                LogCipher.NONE);
+                LogCipher.NONE, ELECTION_TIMEOUT);
     }
 
     /** A single member without a port, with the defaults. */
@@ -135,18 +146,23 @@ public record RaftLogConfig(
 
     /** A copy with another snapshot size. */
     public RaftLogConfig withSnapshotAfterBytes(long bytes) {
-        return new RaftLogConfig(folder, cluster, self, members, joining, bytes, startTimeout, tls, cipher);
+        return new RaftLogConfig(folder, cluster, self, members, joining, bytes, startTimeout, tls, cipher, electionTimeout);
     }
 
     /** A copy with or without TLS. */
     public RaftLogConfig withTls(Optional<LogTls> spoken) {
         return new RaftLogConfig(
-                folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, spoken, cipher);
+                folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, spoken, cipher, electionTimeout);
     }
 
     /** A copy with keys. */
     public RaftLogConfig withCipher(LogCipher keys) {
-        return new RaftLogConfig(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, tls, keys);
+        return new RaftLogConfig(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, tls, keys, electionTimeout);
+    }
+
+    /** A copy with another election time-out. */
+    public RaftLogConfig withElectionTimeout(Duration time) {
+        return new RaftLogConfig(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, tls, cipher, time);
     }
 
     /** This member itself. */

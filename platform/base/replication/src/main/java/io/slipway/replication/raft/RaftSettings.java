@@ -33,31 +33,11 @@ final class RaftSettings {
     private static final TimeDuration SOLO_REST = TimeDuration.valueOf(2000, TimeUnit.MILLISECONDS);
 
     /**
-     * Longer than a flush on a busy disk takes; a shorter time-out would replace leaders that wait for their disk.
-     *
-     * <p>A follower sleeps for a time between the two, then checks whether it had contact with the leader meanwhile; if
-     * so, it sleeps again. So it misses the leader after the rest of one interval and a whole one. That is more than 4
-     * s in one of seven cases. The longer time is also how long a leader continues without contact with a majority:
-     * with 2.5 s a leader on a busy machine lost leadership while it was writing.
-     */
-    private static final TimeDuration ELECTION_MIN = TimeDuration.valueOf(1500, TimeUnit.MILLISECONDS);
-
-    private static final TimeDuration ELECTION_MAX = TimeDuration.valueOf(3000, TimeUnit.MILLISECONDS);
-
-    /** A leader without contact with a majority steps down after this time, and is not a candidate for as long. */
-    private static final TimeDuration STEP_DOWN = TimeDuration.valueOf(3000, TimeUnit.MILLISECONDS);
-
-    /**
      * If a follower slept this much longer than planned, its process was paused. It sleeps again, because heartbeats
      * may have arrived without being processed. Much shorter delays are common on a busy machine. An unnecessary
      * election does no harm: members with a leader refuse the pre-vote.
      */
     private static final TimeDuration OVERSLEPT = TimeDuration.valueOf(1000, TimeUnit.MILLISECONDS);
-
-    /** Directly after its start, a member has no leader to wait for. */
-    private static final TimeDuration FIRST_MIN = TimeDuration.valueOf(300, TimeUnit.MILLISECONDS);
-
-    private static final TimeDuration FIRST_MAX = TimeDuration.valueOf(1000, TimeUnit.MILLISECONDS);
 
     /**
      * A machine that was suspended has lost nothing. A single member has no other to replace it, and several have
@@ -67,8 +47,8 @@ final class RaftSettings {
 
     /**
      * The pause of a leader after a failed call to a member, and the number of retries; Ratis varies the pause between
-     * half and one and a half of it. With a pause shorter than the heartbeat interval, a quarter of {@link
-     * #ELECTION_MIN}, the leader would spin for the rest of the interval.
+     * half and one and a half of it. With a pause shorter than that between unanswered heartbeats, the
+     * leader would spin for the rest of the interval.
      */
     private static final String RETRIES = "750ms,1000000000";
 
@@ -85,8 +65,7 @@ final class RaftSettings {
         RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
         if (config.isNetworked()) {
             network(properties, config.own());
-            times(properties, ELECTION_MIN, ELECTION_MAX, FIRST_MIN, FIRST_MAX);
-            RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, STEP_DOWN);
+            elections(properties, config.electionTimeout().toMillis());
             RaftServerConfigKeys.setSleepDeviationThreshold(properties, OVERSLEPT);
             RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, KEPT_ENTRIES);
         } else {
@@ -122,6 +101,25 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, RETRIES);
+    }
+
+    /**
+     * A follower sleeps for one to two time-outs, then checks whether it had contact with the leader meanwhile; if so, it
+     * sleeps again. So it misses the leader after the rest of one interval and a whole one. Directly after its start it
+     * has no leader to wait for, and sleeps less.
+     *
+     * <p>Two time-outs are also how long a call may take, how long a leader continues without contact with a majority,
+     * and how long it then is not a candidate.
+     */
+    private static void elections(RaftProperties properties, long timeoutMs) {
+        TimeDuration max = millis(2 * timeoutMs);
+        times(properties, millis(timeoutMs), max, millis(timeoutMs / 5), millis(2 * timeoutMs / 3));
+        RaftServerConfigKeys.Rpc.setRequestTimeout(properties, max);
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, max);
+    }
+
+    private static TimeDuration millis(long count) {
+        return TimeDuration.valueOf(count, TimeUnit.MILLISECONDS);
     }
 
     private static void times(

@@ -20,11 +20,15 @@ class RaftSettingsTest {
     private final Path folder = Path.of("unused");
 
     private RaftProperties networked() {
+        return networked(RaftLogConfig.ELECTION_TIMEOUT);
+    }
+
+    private RaftProperties networked(Duration timeout) {
         List<RaftLogConfig.Member> members = List.of(
                 new RaftLogConfig.Member("1", "localhost", 1),
                 new RaftLogConfig.Member("2", "localhost", 2),
                 new RaftLogConfig.Member("3", "localhost", 3));
-        return RaftSettings.of(RaftLogConfig.founding(folder, "test", "1", members), folder);
+        return RaftSettings.of(RaftLogConfig.founding(folder, "test", "1", members).withElectionTimeout(timeout), folder);
     }
 
     private static Duration ms(TimeDuration duration) {
@@ -42,6 +46,20 @@ class RaftSettingsTest {
         assertThat(GrpcConfigKeys.Server.heartbeatChannel(properties))
                 .as("heartbeats do not wait behind entries")
                 .isTrue();
+    }
+
+    @Test
+    void theTimesOfElectionsFollowTheTimeOut() {
+        RaftProperties slow = networked(Duration.ofSeconds(6));
+
+        assertThat(List.of(
+                        RaftServerConfigKeys.Rpc.timeoutMin(slow),
+                        RaftServerConfigKeys.Rpc.timeoutMax(slow),
+                        RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(slow),
+                        RaftServerConfigKeys.Rpc.requestTimeout(slow),
+                        RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(slow)))
+                .extracting(time -> ms(time).toSeconds())
+                .containsExactly(6L, 12L, 4L, 12L, 12L);
     }
 
     @Test
