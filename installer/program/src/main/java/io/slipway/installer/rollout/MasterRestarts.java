@@ -6,6 +6,7 @@ import io.slipway.installer.host.HostException;
 import io.slipway.installer.plan.Layout;
 import io.slipway.installer.plan.Node;
 import io.slipway.installer.plan.Step;
+import io.slipway.settings.MasterKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -134,10 +135,16 @@ final class MasterRestarts {
                 "the other masters to have a majority without " + master.address() + ", which was not changed",
                 () -> {
                     List<Master> members = members();
-                    return members.isEmpty() && setting.clock().nanoTime() - begin > ELECTION_LIMIT.toNanos()
+                    return members.isEmpty() && setting.clock().nanoTime() - begin > electionLimit().toNanos()
                             ? Optional.empty()
                             : needed(members, master.memberId());
                 });
+    }
+
+    private Duration electionLimit() {
+        return Optional.ofNullable(setting.inventory().masterSettings().get(MasterKeys.ELECTION_TIMEOUT.key()))
+                .map(text -> MasterKeys.ELECTION_TIMEOUT.reader().apply(text).multipliedBy(10))
+                .orElse(ELECTION_LIMIT);
     }
 
     /** Why a master is needed for the majority; empty if it is not. */
