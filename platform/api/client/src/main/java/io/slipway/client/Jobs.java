@@ -3,6 +3,7 @@ package io.slipway.client;
 import io.slipway.client.json.Json;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Jobs that run by schedule or on request: {@code /v1/jobs}. Thread-safe. */
@@ -31,6 +32,11 @@ public final class Jobs {
      */
     public Job get(String id) {
         return new Job(api.get(path(id) + EVERYTHING));
+    }
+
+    /** The same; empty if it does not exist. */
+    public Optional<Job> find(String id) {
+        return ApiClient.unlessMissing(() -> get(id));
     }
 
     /** Creates a job with the schedules in its definition. */

@@ -84,7 +84,7 @@ public final class Deployer {
         }
     }
 
-    /** Releases the file of an app, a pod or a group, or a Compose file or its folder. Returns when it is live. */
+    /** Releases the file of an app, pod, group or job, or a Compose file or its folder. Returns when it is live. */
     public ReleaseResult deploy(Path file, DeployOptions options) {
         return files(List.of(file.toString()), options).release();
     }

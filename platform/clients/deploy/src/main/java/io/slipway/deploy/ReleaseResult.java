@@ -13,10 +13,11 @@ import java.util.Optional;
 /**
  * How a release has ended. Unless it is live, it is only reported as an event, and an exception follows.
  *
- * @param release its id
+ * @param release its id; empty for a job
  * @param failure empty if it is live
  * @param why the reason of a failure
  * @param culprits the tasks that have failed or are not healthy
+ * @param job what was deployed instead of apps
  */
 public record ReleaseResult(
         String release,
@@ -24,8 +25,43 @@ public record ReleaseResult(
         Duration took,
         List<Workload> apps,
         String why,
-        List<FailedTask> culprits)
+        List<FailedTask> culprits,
+        Optional<DeployedJob> job)
         implements Event.Result {
+    /** For apps and pods. */
+    public ReleaseResult(
+            String release,
+            Optional<DeployException.Code> failure,
+            Duration took,
+            List<Workload> apps,
+            String why,
+            List<FailedTask> culprits) {
+        this(release, failure, took, apps, why, culprits, Optional.empty());
+    }
+
+    /**
+     * A job.
+     *
+     * @param differences a line for each change, without values that may be passwords
+     * @param nextRunAt empty without a schedule that is enabled
+     */
+    public record DeployedJob(String id, List<String> differences, Optional<String> nextRunAt) {
+        private List<String> lines() {
+            List<String> lines = new ArrayList<>(differences.stream().map(EscapedText::line).toList());
+            lines.add(differences.isEmpty() ? "The job " + id + " is unchanged." : "Deployed the job " + id + ".");
+            lines.add("  next run   " + nextRunAt.orElse("not scheduled"));
+            lines.add("  run now    slipway job run " + id);
+            return lines;
+        }
+
+        private Json json() {
+            return Json.object()
+                    .with("id", id)
+                    .with("differences", Json.texts(differences))
+                    .with("nextRunAt", nextRunAt.map(Json::of).orElse(Json.NULL));
+        }
+    }
+
     /**
      * An app or a pod.
      *
@@ -62,7 +98,7 @@ public record ReleaseResult(
 
     @Override
     public String text() {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(job.map(DeployedJob::lines).orElse(List.of()));
         for (Workload app : failure.isEmpty() ? apps : List.<Workload>of()) {
             boolean brief = !app.changed && apps.size() > 1;
             lines.add(brief ? app.id + " is unchanged." : "Released " + app.id + " in " + Format.duration(took) + ".");
@@ -83,6 +119,7 @@ public record ReleaseResult(
         Json json = Json.object()
                 .with("outcome", failure.map(DeployException.Code::text).orElse("live"))
                 .with("seconds", took.toSeconds())
+                .with("job", job.map(DeployedJob::json).orElse(Json.MISSING))
                 .with(
                         "apps",
                         Json.array(apps.stream()

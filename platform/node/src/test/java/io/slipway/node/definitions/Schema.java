@@ -16,16 +16,28 @@ import java.util.stream.Stream;
 /** Writes the JSON Schema of one kind of definition, with a line for each field. Used once. */
 final class Schema {
     private static final String VARIABLE = "\\$\\{.+\\}";
+    private static final Shape.Struct SHORT_JOB = new Shape.Struct("ShortJob");
 
     private final Map<String, String> definitions = new LinkedHashMap<>();
 
     static String of(Kind kind) {
-        return of(kind.noun(), kind.shape());
+        if (kind != Kind.JOB) {
+            return of(kind.noun(), kind.shape());
+        }
+        Schema schema = new Schema();
+        Json forms = Json.object()
+                .with("if", Json.object().with("required", Json.texts(List.of("run"))))
+                .with("then", schema.of(kind.shape()))
+                .with("else", schema.of(SHORT_JOB));
+        return document(kind.noun(), schema, Json.array(List.of(forms)));
     }
 
     static String of(String noun, Shape.Struct shape) {
         Schema schema = new Schema();
-        Json root = schema.of(shape).get("allOf");
+        return document(noun, schema, schema.of(shape).get("allOf"));
+    }
+
+    private static String document(String noun, Schema schema, Json root) {
         String all = schema.definitions.entrySet().stream()
                 .map(one -> Json.of(one.getKey()) + ":" + one.getValue())
                 .collect(Collectors.joining(",\n"));
@@ -84,7 +96,7 @@ final class Schema {
         List<Field> fields = struct.fields().values().stream()
                 .filter(field -> !struct.name().equals("ReleaseJob") || field.use() != Field.Use.SHORT)
                 .toList();
-        boolean top = struct.equals(Declarations.SHAPE)
+        boolean top = struct.equals(Declarations.SHAPE) || struct.equals(SHORT_JOB)
                 || Stream.of(Kind.values()).anyMatch(kind -> kind.shape().equals(struct));
         String head = type("object")
                 .with("additionalProperties", false)

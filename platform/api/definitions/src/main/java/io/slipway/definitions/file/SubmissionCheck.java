@@ -1,10 +1,12 @@
 package io.slipway.definitions.file;
 
+import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
 import io.slipway.definitions.Finding;
 import io.slipway.definitions.translation.Fault;
 import io.slipway.definitions.translation.FieldPath;
 import io.slipway.definitions.translation.Kind;
+import io.slipway.definitions.translation.Member;
 import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.marathonapi.catalogue.Field;
 import io.slipway.runtime.text.EscapedText;
@@ -47,10 +49,10 @@ public final class SubmissionCheck {
 
     /** For an update of what has this id. That of an app replaces only the fields that the file has. */
     public static Definition updating(Definition file, Kind kind, String id) {
-        file.json()
-                .get("id")
-                .text()
-                .filter(other -> !other.equals(id) && (other.startsWith("/") || !id.endsWith("/" + other)))
+        Json given = file.json().get("id");
+        given.text()
+                .filter(other -> !id.equals(kind == Kind.JOB ? Member.jobId(other) : other))
+                .filter(other -> other.startsWith("/") || !id.endsWith("/" + other))
                 .ifPresent(other -> {
                     throw refusal(
                             file, "/id", "is '" + other + "', but this would change " + id + "; correct one of them.");
@@ -60,7 +62,7 @@ public final class SubmissionCheck {
         }
         Definition sent =
                 withoutRelease(file, checked(new Definition(file.json().with("id", id), file.places()), kind));
-        return new Definition(sent.json().with("id", file.json().get("id")), sent.places(), sent.names());
+        return new Definition(kind == Kind.JOB ? sent.json() : sent.json().with("id", given), sent.places(), sent.names());
     }
 
     /** In an update of single fields, {@code image} would replace the container, and {@code hosts} all labels. */
@@ -90,18 +92,17 @@ public final class SubmissionCheck {
                 .filter(fault -> fault.type() != Fault.Type.MISSING) // arguments and options can provide that
                 .toList();
         if (!faults.isEmpty()) {
-            List<Finding> errors =
-                    faults.stream().map(file.as(translated)::finding).toList();
-            throw DeployException.invalid(errors.stream()
-                            .map(error -> "\n  " + error.placed())
-                            .collect(Collectors.joining(
-                                    "",
-                                    "the definition has " + Format.count(errors.size(), "error")
-                                            + ", and nothing was changed:",
-                                    "")))
-                    .with(errors);
+            throw refusal(faults.stream().map(file.as(translated)::finding).toList());
         }
         return translated;
+    }
+
+    /** The failure for a file with these errors. */
+    public static DeployException refusal(List<Finding> errors) {
+        String heading = "the definition has " + Format.count(errors.size(), "error") + ", and nothing was changed:";
+        return DeployException.invalid(
+                        errors.stream().map(error -> "\n  " + error.placed()).collect(Collectors.joining("", heading, "")))
+                .with(errors);
     }
 
     private static Definition withoutRelease(Definition file, TranslatedDefinition translated) {

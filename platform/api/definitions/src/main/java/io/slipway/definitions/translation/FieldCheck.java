@@ -44,7 +44,7 @@ final class FieldCheck {
             "volumeMounts");
 
     private static final Set<String> PORTS = Set.of("Port", "PortMapping", "Endpoint");
-    private static final Set<String> WORKLOADS = Set.of("App", "Pod", "Job");
+    private static final Set<String> WORKLOADS = Set.of("App", "Pod", "Job", "ShortJob");
 
     private final List<Fault> faults;
 

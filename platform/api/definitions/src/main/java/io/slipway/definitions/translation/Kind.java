@@ -24,6 +24,9 @@ public enum Kind {
                 .anyMatch(list -> definition.get(list).isArray())) {
             return GROUP;
         }
+        if (definition.fields().containsKey("schedule") || definition.get("schedules").isArray()) {
+            return JOB;
+        }
         if (Stream.of("cmd", "args", "container")
                 .anyMatch(field -> !definition.get(field).isMissing())) {
             return APP;
@@ -31,7 +34,7 @@ public enum Kind {
         if (definition.get("containers").isArray()) {
             return POD;
         }
-        return definition.get("run").isObject() || definition.get("schedules").isArray() ? JOB : APP;
+        return definition.get("run").isObject() ? JOB : APP;
     }
 
     /** Its object in the catalogue. */

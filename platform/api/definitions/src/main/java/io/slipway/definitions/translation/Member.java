@@ -8,13 +8,18 @@ import java.util.List;
  * An app, pod or job in a document.
  *
  * @param id absolute, except for a job
+ * @param task the object with its secrets
  */
-public record Member(Kind kind, String id, FieldPath path) {
+public record Member(Kind kind, String id, FieldPath path, FieldPath task) {
+    private Member(Kind kind, String id, FieldPath path) {
+        this(kind, id, path, kind == Kind.JOB ? path.below("run") : path);
+    }
+
     /** The document itself, or all that are in its groups. */
     static List<Member> of(Json document, Kind kind) {
         String id = document.get("id").text("");
         List<Member> all = new ArrayList<>();
-        new Member(kind, kind == Kind.JOB ? id : resolved("/", id), FieldPath.ROOT).collect(document, all);
+        new Member(kind, kind == Kind.JOB ? jobId(id) : resolved("/", id), FieldPath.ROOT).collect(document, all);
         return all;
     }
 
@@ -34,9 +39,9 @@ public record Member(Kind kind, String id, FieldPath path) {
         }
     }
 
-    /** The object with its secrets. */
-    public FieldPath task() {
-        return kind == Kind.JOB ? path.below("run") : path;
+    /** The id that the API has for a job: {@code /bank/backup} is {@code bank.backup}. */
+    public static String jobId(String written) {
+        return written.replaceFirst("^/", "").replace('/', '.');
     }
 
     /** Resolves an id like Marathon: relative ids and {@code ..} are relative to the group. */

@@ -22,18 +22,25 @@ public record TranslatedDefinition(
     /** Checks and translates it. */
     public static TranslatedDefinition of(Json written, Kind kind) {
         List<Fault> faults = new ArrayList<>();
-        Draft draft = new Draft(new FieldCheck(faults).check(written, kind.shape()), faults);
+        boolean isShortJob = ShortJob.isForm(written, kind);
+        Draft draft = new Draft(new FieldCheck(faults).check(written, isShortJob ? ShortJob.SHAPE : kind.shape()), faults);
         FieldPath policy = FieldPath.ROOT.below(RELEASE);
         Json release = kind != Kind.JOB && draft.get(policy).isObject() ? draft.take(policy) : Json.MISSING;
         for (Member member : Member.of(written, kind)) {
-            new ShortForm(draft, member).translate();
+            if (isShortJob) {
+                new ShortJob(draft).translate(member);
+            } else {
+                new ShortForm(draft, member).translate();
+            }
             FieldPath labels = member.path().below("labels");
             Labels.beyond(
                             ports(draft.get(member.path()), member.kind()),
                             draft.get(labels).fields().keySet())
                     .forEach(mistake -> faults.add(Fault.of(labels, mistake)));
         }
-        if (kind != Kind.JOB) {
+        if (kind == Kind.JOB) {
+            new ShortJob(draft).translateIds();
+        } else {
             emptyParts(written, FieldPath.ROOT, faults);
         }
         return new TranslatedDefinition(
@@ -86,7 +93,11 @@ public record TranslatedDefinition(
     }
 
     /** Converts a path in {@link #json} to that in the file. */
-    public String origin(String path) {
+    public String origin(String translated) {
+        String run = "/" + ShortJob.RUN;
+        String path = ShortJob.isForm(written, kind) && isWithin(translated, run)
+                ? translated.substring(run.length())
+                : translated;
         return origins.entrySet().stream()
                 .filter(added -> isWithin(path, added.getKey().toString()))
                 .map(added -> added.getValue().toString())

@@ -1,6 +1,5 @@
 package io.slipway.cli.app;
 
-import io.slipway.client.ClientException;
 import io.slipway.client.Job;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
@@ -10,14 +9,7 @@ import java.util.Optional;
 /** A job, whose tasks are those of its active runs. */
 record JobWorkload(Job job) implements Workload {
     static Optional<JobWorkload> find(SlipwayClient client, String typed) {
-        try {
-            return Optional.of(new JobWorkload(client.jobs().get(JobId.of(typed))));
-        } catch (ClientException e) {
-            if (e.status() != 404) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return client.jobs().find(JobId.of(typed)).map(JobWorkload::new);
     }
 
     @Override

@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "deploy",
         description = {
-            "Deploys an app, a pod or a group from a file, and waits until all instances are running and" + " healthy.",
+            "Deploys an app, a pod, a group or a job from a file, and waits until it is live.",
+            "A file with a schedule is a job.",
             "Made for build pipelines: it prints a line for each event and has specific exit codes."
         },
         footer = {
@@ -42,7 +43,7 @@ public final class DeployCommand extends ApiCommand {
             names = {"-f", "--file"},
             required = true,
             paramLabel = "FILE",
-            description = "Complete definition as JSON or YAML, as for 'app add'. Use - for standard input. Without"
+            description = "Complete definition as JSON or YAML. Use - for standard input. Without"
                     + " 'instances', the number of instances does not change. Apps of a group that are not in"
                     + " the file are named, and kept. Or a Compose file, or its folder; repeat it for"
                     + " files that override the first.")

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
         },
         footer = {
             "%nExamples:",
-            "  slipway job add report --cmd 'echo hello' --cron '30 2 * * *' --timezone Europe/Berlin",
-            "  slipway job run report --wait"
+            "  slipway deploy -f report.yaml    create or change a job: a file with a schedule",
+            "  slipway job run /shop/report --wait"
         })
 public final class JobCommand {}

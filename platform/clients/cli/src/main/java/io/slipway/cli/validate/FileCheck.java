@@ -182,10 +182,9 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         return variables.stream().anyMatch(name -> value.contains("${" + name + "}"));
     }
 
-    /** {@code deploy} takes no jobs, so only {@code apply} replaces their variables. */
+    /** A job in the long form may be meant for {@code job add}, which replaces no variables. */
     private static boolean takesVariables(SourceText text, Definition definition) {
-        return Kind.of(definition.json()) != Kind.JOB
-                || isOfFolder(Path.of(text.name()).toAbsolutePath());
+        return !definition.json().get("run").isObject() || isOfFolder(Path.of(text.name()).toAbsolutePath());
     }
 
     /** A variable without a value stays as it is written. */

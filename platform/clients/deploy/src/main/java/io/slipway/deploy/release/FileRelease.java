@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads, checks and releases the file of an app, a pod or a group, or the files of a Compose project. */
+/** Reads, checks and releases the file of an app, a pod, a group or a job, or the files of a Compose project. */
 public record FileRelease(Releaser releaser, Choices chosen) {
     /**
      * What the caller has chosen.
@@ -74,6 +74,10 @@ public record FileRelease(Releaser releaser, Choices chosen) {
 
     private Event.Result release(Definition file) {
         TranslatedDefinition translated = SubmissionCheck.releasing(file);
+        if (translated.kind() == Kind.JOB) {
+            refuseOptionsOfApps();
+            return new JobRelease(releaser, file, translated).run();
+        }
         releaser.terms()
                 .warn(
                         releaser
@@ -94,6 +98,18 @@ public record FileRelease(Releaser releaser, Choices chosen) {
         Event.Result result = releaser.release(file.as(translated), chosen.job.orElse(null));
         orphans.handle(absent, chosen.removeOrphans, releaser.terms().dryRun());
         return result;
+    }
+
+    private void refuseOptionsOfApps() {
+        ReleaseTerms.Choices given = releaser.terms().chosen();
+        if (given.strategy() != null
+                || !given.staging().fields().isEmpty()
+                || given.moveHosts()
+                || chosen.job.isPresent()
+                || chosen.removeOrphans) {
+            throw DeployException.invalid("this file has a job, which is replaced at once; leave out --strategy and its"
+                    + " options, --job, --move-hosts and --remove-orphans.");
+        }
     }
 
     /** For a dry run of only the definitions. What a release of the file would refuse in it is a warning here. */

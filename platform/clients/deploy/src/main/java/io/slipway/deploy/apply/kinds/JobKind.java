@@ -10,8 +10,8 @@ import io.slipway.definitions.translation.Kind;
 import io.slipway.deploy.apply.source.Declared;
 import io.slipway.deploy.apply.source.ObjectType;
 import io.slipway.deploy.apply.source.Source;
+import io.slipway.deploy.release.JobRelease;
 import io.slipway.validation.MasterRules;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,12 +28,8 @@ final class JobKind extends ObjectKind {
     }
 
     private static Json form(Json job) {
-        List<Json> schedules = job.get("schedules").items().stream()
-                .map(schedule -> schedule.with("nextRunAt", Json.MISSING).with("nextRuns", Json.MISSING))
-                .sorted(Comparator.comparing(schedule -> schedule.get("id").text("")))
-                .toList();
         return only(job, "id", "description", "labels", "dependencies", "concurrencyPolicy", "run")
-                .with("schedules", Json.array(schedules));
+                .with("schedules", JobRelease.schedules(job));
     }
 
     @Override

@@ -258,8 +258,8 @@ final class OneFile {
             return;
         }
         SourceFile file = new SourceFile(path, name, definition, translated.release());
-        String id = written.json().get("id").text("");
         if (translated.kind() == Kind.JOB) {
+            String id = translated.json().get("id").text("");
             add(new Declared(ObjectType.JOB, id, translated.json(), file, "/id"), id.replace('.', '/'));
             return;
         }
