@@ -162,7 +162,7 @@ class DeployTest {
             00:00  releasing /shop/cart to URL
                    commit 4f2a91c0ffee, build http://ci/job/cart/7/
                    /shop/cart: cmd serve -> serve 2
-            00:00  started deployment dep-1
+            00:00  started release rel-1
             00:00  in a browser: URL/ui/releases/rel-1
             00:00  instance 1 is starting on node-1
             00:00  instance 1 is running on node-1:31000
@@ -248,7 +248,7 @@ class DeployTest {
                 .contains("task task-f3 on node-1: the process ended with exit code 3")
                 .contains("| starting\n")
                 .contains("| no such table: carts\n")
-                .contains("'slipway deployment cancel dep-1' rolls it back");
+                .contains("'slipway deployment cancel rel-1' rolls it back");
         Json result = Json.parse(run.out());
         assertThat(result.get("outcome").text("")).isEqualTo("failed");
         assertThat(result.get("culprits").items()).hasSize(3);

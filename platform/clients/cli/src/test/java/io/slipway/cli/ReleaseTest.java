@@ -48,12 +48,28 @@ class ReleaseTest {
         assertThat(CommandRun.of(door, "release", "show", "55").out()).isEqualTo("""
             Release 55aa-b, rollback-failed for 30 min
               /a  v1 -> v2
-              deployments  d2, d3
               problem      3 tasks failed
               rollback     too late
             """);
         assertThat(CommandRun.of(door, "release", "show", "x").err())
                 .isEqualTo("slipway: no release 'x'; 'slipway release list' shows running and recent releases.\n");
+    }
+
+    @Test
+    void releasesAndTheirDeploymentsAreFoundByEachOthersIds() {
+        door.on("GET /v2/deployments", 200, "[{\"id\":\"d3\"}]");
+
+        assertThat(CommandRun.of(door, "release", "show", "d3").out()).startsWith("Release 55aa-b");
+        assertThat(CommandRun.of(door, "deployment", "show", "55aa").out()).startsWith("Deployment d3");
+    }
+
+    @Test
+    void theIdOfAReleaseDoesNotCancelItsRollback() {
+        String rollingBack = FAILED.replace("rollback-failed", "rolling-back");
+        door.on("GET /slipway/v1/releases", 200, "{\"releases\":[" + rollingBack + "]}");
+        door.on("GET /v2/deployments", 200, "[{\"id\":\"d3\"}]");
+
+        assertThat(CommandRun.of(door, "deployment", "cancel", "55aa").err()).contains("55aa-b is rolling-back");
     }
 
     @Test

@@ -236,7 +236,7 @@ class PruningTest {
                 cluster.as(PolicyCluster.ADMIN),
                 cluster.url(),
                 Caller.ofProcess(event -> {
-                    if (event.text().contains("started deployment")) {
+                    if (event.text().contains("started release")) {
                         throw new IllegalStateException("killed");
                     }
                 }),

@@ -156,7 +156,7 @@ class ApplySystemTest {
         shell.run("""
                 printf 'id: /shop/late\\ncmd: exec sleep 3600\\ncpus: 0.1\\nmem: 32\\n' >team/late.yaml
                 slipway apply team >killed.log 2>&1 &
-                until grep -q 'started deployment' killed.log; do sleep 0.1; done
+                until grep -q 'started release' killed.log; do sleep 0.1; done
                 kill -9 $!
                 """);
         assertThat(shell.run(APPLY)).contains(NOTHING);

@@ -46,7 +46,6 @@ final class ReleaseShow extends ApiCommand {
             }
         }
         release.stage().ifPresent(stage -> show(release, stage));
-        terminal().line("  deployments  " + String.join(", ", release.deployments()));
         release.problem().ifPresent(problem -> terminal().line("  problem      " + problem.message()));
         release.rollbackProblem().ifPresent(problem -> terminal().line("  rollback     " + problem.message()));
     }

@@ -13,8 +13,9 @@ public final class Releases {
 
     public static Release get(SlipwayClient client, String prefix) {
         List<Release> fitting = client.releases().list().stream()
-                .filter(release ->
-                        release.id().startsWith(prefix) || release.apps().contains(prefix))
+                .filter(release -> release.id().startsWith(prefix)
+                        || release.deployments().stream().anyMatch(id -> id.startsWith(prefix))
+                        || release.apps().contains(prefix))
                 .toList();
         if (fitting.size() == 1 || (!fitting.isEmpty() && prefix.startsWith("/"))) {
             return fitting.get(0);

@@ -5,7 +5,6 @@ import io.slipway.client.Release;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.SlipwayClient;
 import io.slipway.definitions.file.Specification;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -53,32 +52,30 @@ final class ClusterRelease {
             return describe(present);
         }
         Release back = client.releases().abort(release.id(), true);
-        if (back.deployments().size() == 1) {
-            return "release " + back.id() + " is aborted, and requests go back to the previous version";
-        }
-        return "deployment " + back.deployments().get(0) + " is being rolled back by deployment "
-                + last(back.deployments());
+        return "release " + back.id()
+                + (back.deployments().size() == 1
+                        ? " is aborted, and requests go back to the previous version"
+                        : " is being rolled back");
     }
 
     /** What has become of it, or will, for the log. */
     String describe(Release release) {
-        String first = "deployment " + release.deployments().get(0);
-        String last = last(release.deployments());
-        return switch (release.state()) {
+        String id = release.id();
+        String state = switch (release.state()) {
             case Release.DEPLOYING ->
-                first + " continues in the cluster; 'slipway release show " + release.id()
-                        + "' shows it, 'slipway release abort " + release.id() + "' rolls it back";
-            case Release.LIVE -> first + " has finished, and the release is live";
-            case Release.ROLLING_BACK ->
-                "deployment " + last + ", which rolls back " + first + ", continues in the cluster";
-            case Release.ROLLED_BACK -> first + " has been rolled back";
+                "continues in the cluster; 'slipway release show " + id + "' shows it, 'slipway release abort " + id
+                        + "' rolls it back";
+            case Release.LIVE -> "is live";
+            case Release.ROLLING_BACK -> "is being rolled back in the cluster";
+            case Release.ROLLED_BACK -> "has been rolled back";
             default ->
-                isUnderWay(last)
-                        ? "deployment " + last + " continues in the cluster; 'slipway deployment show " + last
-                                + "' shows it, 'slipway deployment cancel " + last + "' rolls it back"
-                        : first + " has ended, and nothing was rolled back; '"
+                isUnderWay(release.deployments().getLast())
+                        ? "has failed, but its deployment continues in the cluster; 'slipway deployment show " + id
+                                + "' shows it, 'slipway deployment cancel " + id + "' rolls it back"
+                        : "has ended, and nothing was rolled back; '"
                                 + statusCommand.apply(release.apps().get(0)) + "' shows its state";
         };
+        return "release " + id + " " + state;
     }
 
     /** True if unknown. */
@@ -88,9 +85,5 @@ final class ClusterRelease {
         } catch (ClientException e) {
             return true;
         }
-    }
-
-    private static String last(List<String> deployments) {
-        return deployments.get(deployments.size() - 1);
     }
 }

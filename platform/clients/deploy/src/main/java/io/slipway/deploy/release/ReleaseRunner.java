@@ -183,7 +183,7 @@ final class ReleaseRunner {
             ReleaseDiff diff = new ReleaseDiff(started.plan(), before);
             differences(diff).forEach(log::detail);
             warnings(diff).forEach(log::detail);
-            log.line("started deployment " + started.deployments().get(0));
+            log.line("started release " + started.id());
             log.line("in a browser: " + UiLinks.release(url, started.id()));
             Release now = watch.await(started, request.policy.timeout(), request.untilHold);
             if (interruption.isTriggered()) { // it has changed the apps, and reports the result

@@ -54,30 +54,30 @@ class ClusterReleaseTest {
 
     @Test
     void rollsBackWhatIsUnderWay() {
-        assertThat(interrupted(true)).isEqualTo("deployment d-1 is being rolled back by deployment d-2");
+        assertThat(interrupted(true)).isEqualTo("release r-1 is being rolled back");
         assertThat(changes).containsExactly("POST /slipway/v1/releases/r-1/abort");
     }
 
     @Test
     void leavesTheReleaseToTheClusterWhenNothingIsToBeRolledBack() {
         assertThat(interrupted(false))
-                .startsWith("deployment d-1 continues in the cluster; 'slipway release show r-1' shows it");
+                .startsWith("release r-1 continues in the cluster; 'slipway release show r-1' shows it");
         assertThat(changes).isEmpty();
     }
 
     @Test
     void changesNothingOfWhatHasEnded() {
         state = "live";
-        assertThat(interrupted(true)).isEqualTo("deployment d-1 has finished, and the release is live");
+        assertThat(interrupted(true)).isEqualTo("release r-1 is live");
         state = "rolling-back";
         assertThat(interrupted(true))
-                .isEqualTo("deployment d-2, which rolls back deployment d-1, continues in the cluster");
+                .isEqualTo("release r-1 is being rolled back in the cluster");
         state = "rolled-back";
-        assertThat(interrupted(true)).isEqualTo("deployment d-1 has been rolled back");
+        assertThat(interrupted(true)).isEqualTo("release r-1 has been rolled back");
         state = "failed";
-        assertThat(interrupted(true)).startsWith("deployment d-1 has ended, and nothing was rolled back");
+        assertThat(interrupted(true)).startsWith("release r-1 has ended, and nothing was rolled back");
         deployments = "[{\"id\":\"d-1\"}]";
-        assertThat(interrupted(true)).endsWith("'slipway deployment cancel d-1' rolls it back");
+        assertThat(interrupted(true)).endsWith("'slipway deployment cancel r-1' rolls it back");
         assertThat(changes).isEmpty();
     }
 

@@ -109,7 +109,7 @@ public final class ReleaseStart {
         if (deploymentId == null) {
             return Decision.reply(new StartedRelease(null, deployment, target.changes(proposal.root()), warnings));
         }
-        String id = ids.uuid().toString();
+        String id = deploymentId; // so that users have one id for a rollout
         List<PathId> pods = request.pods().stream()
                 .map(PodDefinition::id)
                 .filter(apps::contains)
