@@ -18,11 +18,16 @@ public final class AppReport {
 
     private final SlipwayClient client;
     private final Instant now;
+    private final int width;
 
-    /** @param now the reference for ages */
-    public AppReport(SlipwayClient client, Instant now) {
+    /**
+     * @param now the reference for ages
+     * @param width the room for tables
+     */
+    public AppReport(SlipwayClient client, Instant now, int width) {
         this.client = client;
         this.now = now;
+        this.width = width;
     }
 
     /** The complete report. */
@@ -50,7 +55,7 @@ public final class AppReport {
                         .map(level -> ", priority " + level)
                         .orElse(""));
         if (!app.tasks().isEmpty()) {
-            lines.addAll(indented(tasks(app.tasks(), new PortNames(client, List.of(app)), now)));
+            lines.addAll(indented(tasks(app.tasks(), new PortNames(client, List.of(app)), now).lines(width - 2)));
         }
         lines.addAll(obstacles.waiting(app.id()));
         lines.addAll(app.behind());
@@ -59,7 +64,7 @@ public final class AppReport {
     }
 
     /** The tasks as a table. */
-    static List<String> tasks(List<Task> tasks, PortNames names, Instant now) {
+    static Table tasks(List<Task> tasks, PortNames names, Instant now) {
         boolean numbered = tasks.stream()
                 .noneMatch(task -> task.json().get("instanceIndex").isMissing());
         Table table = new Table("TASK", "STATE", "HOST", "PORTS", "AGE", numbered ? "INSTANCE" : "", "");
@@ -77,7 +82,7 @@ public final class AppReport {
                     numbered ? task.instanceIndex() + version : detail(task),
                     numbered ? detail(task) : "");
         }
-        return table.lines();
+        return table;
     }
 
     private static String detail(Task task) {

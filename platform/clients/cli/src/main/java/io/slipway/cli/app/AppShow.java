@@ -48,7 +48,7 @@ public final class AppShow extends ApiCommand {
             facts(app.app());
         }
         fact("Autoscaling", autoscaling(found instanceof PodWorkload ? found.definition() : found.json()));
-        States.report(client(), found, now()).forEach(terminal()::line);
+        States.report(client(), found, now(), terminal().tableWidth()).forEach(terminal()::line);
     }
 
     private String autoscaling(Json spec) {

@@ -36,7 +36,7 @@ public final class AppStatus extends ApiCommand {
             return;
         }
         Deployed found = Deployed.get(client(), noun(), id);
-        States.report(client(), found, now()).forEach(terminal()::line);
+        States.report(client(), found, now(), terminal().tableWidth()).forEach(terminal()::line);
         terminal().line("More: " + UiLinks.service(url(), found.id()));
     }
 

@@ -41,7 +41,7 @@ public final class AppTasks extends ApiCommand {
         if (json()) {
             terminal().json(Json.array(tasks.stream().map(names::json).toList()));
         } else if (!tasks.isEmpty()) {
-            AppReport.tasks(tasks, names, now()).forEach(terminal()::line);
+            AppReport.tasks(tasks, names, now()).print(terminal());
         } else if (id.isEmpty()) {
             terminal().line("There is no task.");
         } else {

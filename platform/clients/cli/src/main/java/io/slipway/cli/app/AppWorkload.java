@@ -65,8 +65,8 @@ record AppWorkload(SlipwayClient client, App app) implements Deployed {
     }
 
     @Override
-    public List<String> report(Instant now) {
-        return new AppReport(client, now).lines(app);
+    public List<String> report(Instant now, int width) {
+        return new AppReport(client, now, width).lines(app);
     }
 
     @Override

@@ -31,7 +31,7 @@ interface Deployed extends Workload {
     List<TaskFailure> failures();
 
     /** Its tasks, and what keeps it from running. */
-    List<String> report(Instant now);
+    List<String> report(Instant now, int width);
 
     Change scale(int instances, boolean force);
 

@@ -19,7 +19,7 @@ public final class PodReport {
     private PodReport() {}
 
     /** Its containers, and what keeps it from running. */
-    static List<String> lines(SlipwayClient client, Pod pod, Instant now) {
+    static List<String> lines(SlipwayClient client, Pod pod, Instant now, int width) {
         List<String> lines = new ArrayList<>();
         lines.add(pod.id() + ": " + pod.running() + " of " + Format.count(pod.wanted(), "instance") + " running");
         Table table = new Table("INSTANCE", "HOST", "CONTAINER", "STATE", "FOR", "PORTS");
@@ -36,7 +36,7 @@ public final class PodReport {
         }
         if (pod.instanceList().stream()
                 .anyMatch(instance -> !instance.containers().isEmpty())) {
-            lines.addAll(table.lines());
+            lines.addAll(table.lines(width));
         }
         lines.addAll(Obstacles.ofPod(client, pod));
         return lines;

@@ -120,8 +120,8 @@ record PodWorkload(SlipwayClient client, Pod pod) implements Deployed {
     }
 
     @Override
-    public List<String> report(Instant now) {
-        return PodReport.lines(client, pod, now);
+    public List<String> report(Instant now, int width) {
+        return PodReport.lines(client, pod, now, width);
     }
 
     @Override

@@ -59,8 +59,8 @@ public final class States {
      * The report with the word at its end. During a release the counts of both versions replace those of the
      * deployment.
      */
-    static List<String> report(SlipwayClient client, Deployed found, Instant now) {
-        List<String> lines = new ArrayList<>(found.report(now));
+    static List<String> report(SlipwayClient client, Deployed found, Instant now, int width) {
+        List<String> lines = new ArrayList<>(found.report(now, width));
         String id = found.id();
         Optional<String> outage = Optional.ofNullable(outages(client).get(id));
         client.overview().service(id).ifPresent(service -> {

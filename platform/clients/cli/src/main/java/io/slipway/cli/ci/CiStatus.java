@@ -21,7 +21,7 @@ final class CiStatus extends PoolCommand {
         if (json()) {
             terminal().json(status.json());
         } else {
-            PoolReport.lines(status, now()).forEach(terminal()::line);
+            PoolReport.lines(status, now(), terminal().tableWidth()).forEach(terminal()::line);
         }
     }
 }

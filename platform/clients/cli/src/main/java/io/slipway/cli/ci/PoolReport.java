@@ -14,7 +14,7 @@ final class PoolReport {
 
     private PoolReport() {}
 
-    static List<String> lines(AgentPool.Status status, Instant now) {
+    static List<String> lines(AgentPool.Status status, Instant now, int width) {
         List<String> lines = new ArrayList<>();
         Table queue = new Table("QUEUED BUILD", "JOB", "LABEL", "WAITING", "REASON");
         boolean hasQueue = false;
@@ -35,17 +35,17 @@ final class PoolReport {
         }
         if (hasQueue) {
             lines.add("");
-            lines.addAll(queue.lines());
+            lines.addAll(queue.lines(width));
         }
         lines.add("");
-        lines.addAll(templates(status));
+        lines.addAll(templates(status, width));
         lines.add("");
-        List<String> waitTimes = waitTimes(status.waits());
+        List<String> waitTimes = waitTimes(status.waits(), width);
         if (!waitTimes.isEmpty()) {
             lines.addAll(waitTimes);
             lines.add("");
         }
-        List<String> broken = broken(status, now);
+        List<String> broken = broken(status, now, width);
         if (!broken.isEmpty()) {
             lines.addAll(broken);
             lines.add("");
@@ -73,7 +73,7 @@ final class PoolReport {
         return item.reason().or(item::why).orElse("");
     }
 
-    private static List<String> templates(AgentPool.Status status) {
+    private static List<String> templates(AgentPool.Status status, int width) {
         Table table = new Table("TEMPLATE", "LABELS", "SIZE", "RUNNING", "MIN", "MAX", "PROBLEM");
         for (AgentPool.TemplateStatus used : status.templates()) {
             AgentPool.Template template = used.template();
@@ -87,22 +87,22 @@ final class PoolReport {
                     String.valueOf(template.maximum()),
                     used.problem().orElse(""));
         }
-        return table.lines();
+        return table.lines(width);
     }
 
     /** How long recent builds of each label waited; empty if there were none. */
-    private static List<String> waitTimes(Map<String, AgentPool.Waits> byLabel) {
+    private static List<String> waitTimes(Map<String, AgentPool.Waits> byLabel, int width) {
         Table table = new Table("LABEL", "BUILDS", "MEDIAN WAIT", "P95 WAIT");
         byLabel.forEach((label, figures) -> table.row(
                 label,
                 String.valueOf(figures.count()),
                 Format.decimal(figures.p50Seconds()) + " s",
                 Format.decimal(figures.p95Seconds()) + " s"));
-        return byLabel.isEmpty() ? List.of() : table.lines();
+        return byLabel.isEmpty() ? List.of() : table.lines(width);
     }
 
     /** Builds whose agent was lost: Jenkins only reports that it went offline. */
-    private static List<String> broken(AgentPool.Status status, Instant now) {
+    private static List<String> broken(AgentPool.Status status, Instant now, int width) {
         Table table = new Table("BROKEN BUILD", "AGENT", "AGE", "REASON");
         for (AgentPool.BrokenAgent one : status.broken()) {
             table.row(
@@ -111,7 +111,7 @@ final class PoolReport {
                     Format.since(one.when().toString(), now),
                     one.why());
         }
-        return status.broken().isEmpty() ? List.of() : table.lines();
+        return status.broken().isEmpty() ? List.of() : table.lines(width);
     }
 
     private static String agents(List<AgentPool.Agent> agents) {

@@ -37,7 +37,7 @@ final class DeploymentShow extends ApiCommand {
             terminal().line(String.format("  %d. %-5s %s", number, mark, Deployments.actions(steps.get(i))));
         }
         deployment.reasons().forEach(reason -> terminal().line(reason));
-        AppReport report = new AppReport(client(), now());
+        AppReport report = new AppReport(client(), now(), terminal().tableWidth());
         for (Deployment.Action action : deployment.currentActions()) {
             client().apps()
                     .find(action.app())

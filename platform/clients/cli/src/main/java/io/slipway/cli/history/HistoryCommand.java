@@ -67,7 +67,7 @@ public final class HistoryCommand extends ApiCommand {
             terminal().json(chart.json());
         } else {
             new HistoryPage(chart, !release.isEmpty(), ZoneId.systemDefault())
-                    .lines()
+                    .lines(terminal().tableWidth())
                     .forEach(terminal()::line);
         }
     }

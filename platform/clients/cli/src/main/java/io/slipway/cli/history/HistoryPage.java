@@ -36,7 +36,7 @@ record HistoryPage(History.Chart chart, boolean compares, ZoneId zone) {
 
     private record Line(String title, String series, DoubleFunction<String> text) {}
 
-    List<String> lines() {
+    List<String> lines(int width) {
         List<Instant> times = chart.times();
         String period = chart.id() + " from " + time(times.get(0), "yyyy-MM-dd HH:mm") + " to "
                 + time(times.get(times.size() - 1).plus(chart.step()), "HH:mm z");
@@ -55,7 +55,7 @@ record HistoryPage(History.Chart chart, boolean compares, ZoneId zone) {
             table.row("marks", signs(times), "", "");
         }
         List<String> lines = new ArrayList<>(List.of(period));
-        lines.addAll(table.lines());
+        lines.addAll(table.lines(width));
         lines.addAll(notes(times));
         List<History.Mark> marks = chart.marks();
         marks.stream()

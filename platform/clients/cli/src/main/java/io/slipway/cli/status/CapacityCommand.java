@@ -67,7 +67,7 @@ public final class CapacityCommand extends ApiCommand {
         if (json()) {
             terminal().json(report.json());
         } else {
-            new CapacityPage(report, all ? Integer.MAX_VALUE : ROWS)
+            new CapacityPage(report, all ? Integer.MAX_VALUE : ROWS, terminal().tableWidth())
                     .lines(observed, without.isEmpty())
                     .forEach(terminal()::line);
         }

@@ -16,12 +16,14 @@ final class CapacityPage {
 
     private final Capacity.Report report;
     private final int rows;
+    private final int width;
     private final List<String> lines = new ArrayList<>();
 
     /** @param rows the most of each table */
-    CapacityPage(Capacity.Report report, int rows) {
+    CapacityPage(Capacity.Report report, int rows, int width) {
         this.report = report;
         this.rows = rows;
+        this.width = width;
     }
 
     /** @param largest whether the node to do without is the largest */
@@ -126,7 +128,7 @@ final class CapacityPage {
         if (!all.isEmpty()) {
             all.stream().limit(rows).forEach(one -> table.row(cells.apply(one).toArray(String[]::new)));
             lines.add("");
-            lines.addAll(table.lines());
+            lines.addAll(table.lines(width));
             more(all);
         }
     }

@@ -20,6 +20,10 @@ public record State(String text, Level level) implements CharSequence {
         Level(int colour) {
             this.colour = colour;
         }
+
+        String coloured(String text) {
+            return this == NEUTRAL ? text : "\u001b[" + colour + "m" + text + "\u001b[0m";
+        }
     }
 
     /** Escapes control characters. */
@@ -40,10 +44,6 @@ public record State(String text, Level level) implements CharSequence {
     /** For cells that are not states. */
     static State plain(CharSequence cell) {
         return cell instanceof State state ? state : new State(cell.toString(), Level.NEUTRAL);
-    }
-
-    String coloured() {
-        return level == Level.NEUTRAL ? text : "\u001b[" + level.colour + "m" + text + "\u001b[0m";
     }
 
     @Override

@@ -1,18 +1,35 @@
 package io.slipway.cli.terminal;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Rows in columns under headings. On a terminal the last column wraps if it is too wide, and {@link State}s have
- * colours. Not thread-safe.
+ * Rows in columns under headings. On a terminal {@link State}s have colours, and a table that is too wide is narrowed:
+ * first by its optional columns, then by wrapping cells between words, and last within words. Not thread-safe.
  */
 public final class Table {
-    /** A narrower column is not readable: it does not wrap. */
-    private static final int WRAP_WIDTH_MIN = 20;
+    private static final int GAP = 2;
+
+    /** Columns up to this width only wrap if nothing else helps. */
+    private static final int READABLE_WIDTH = 20;
+
+    private static final int WIDTH_MIN = 8;
+
+    /** A line may end at a space, or after a comma. */
+    private static final Pattern BREAK = Pattern.compile(" |(?<=,)");
 
     private final List<Row> rows = new ArrayList<>();
+    private List<String> optional = List.of();
 
     /** @param below lines between this row and the next one */
     private record Row(List<State> cells, List<String> below) {}
@@ -38,56 +55,97 @@ public final class Table {
         return this;
     }
 
-    /** The lines without colours and trailing spaces; only the headings if there are no rows. */
+    /** Names the columns that are left out, in this order, as long as the table is too wide. */
+    public Table optional(String... headings) {
+        optional = List.of(headings);
+        return this;
+    }
+
+    /** The lines at their full width; only the headings if there are no rows. */
     public List<String> lines() {
-        int[] widths = widths();
+        return lines(Integer.MAX_VALUE);
+    }
+
+    /**
+     * The lines without colours and trailing spaces.
+     *
+     * @param width see {@link Terminal#tableWidth}
+     */
+    public List<String> lines(int width) {
         List<String> lines = new ArrayList<>();
-        for (Row row : rows) {
-            lines.add(line(row.cells, widths, false));
-            lines.addAll(row.below);
-        }
+        write(width, false, lines::add, lines::add);
         return lines;
     }
 
     /** Prints the table. */
     public void print(Terminal terminal) {
-        int[] widths = widths();
-        int before = Arrays.stream(widths, 0, widths.length - 1)
-                .map(width -> width + 2)
-                .sum();
-        int lastWidth = terminal.width() - before;
-        for (Row row : rows) {
-            State last = row.cells.get(row.cells.size() - 1);
-            if (!terminal.screen() || lastWidth < WRAP_WIDTH_MIN || last.length() <= lastWidth) {
-                terminal.coloured(line(row.cells, widths, terminal.colours()));
-            } else {
-                List<String> parts = wrapped(last.text(), lastWidth);
-                List<State> first = new ArrayList<>(row.cells.subList(0, row.cells.size() - 1));
-                first.add(new State(parts.get(0), last.level()));
-                terminal.coloured(line(first, widths, terminal.colours()));
-                parts.subList(1, parts.size()).forEach(part -> terminal.coloured(" ".repeat(before) + part));
+        write(terminal.tableWidth(), terminal.colours(), terminal::coloured, terminal::line);
+    }
+
+    private void write(int width, boolean colours, Consumer<String> ofRows, Consumer<String> others) {
+        List<Column> columns = new ArrayList<>(IntStream.range(0, rows.getFirst().cells.size())
+                .mapToObj(Column::new)
+                .toList());
+        List<String> omitted = new ArrayList<>();
+        for (String heading : optional) {
+            if (total(columns) > width && columns.removeIf(column -> column.heading().equals(heading))) {
+                omitted.add(heading);
             }
-            row.below.forEach(terminal::line);
+        }
+        narrow(columns, width, column -> Math.max(READABLE_WIDTH, column.longestWord()));
+        narrow(columns, width, _ -> WIDTH_MIN);
+        for (Row row : rows) {
+            lines(row, columns, colours).forEach(ofRows);
+            row.below.forEach(others);
+        }
+        if (!omitted.isEmpty()) {
+            others.accept("Left out to fit: " + String.join(", ", omitted) + ". A pipe and --json get everything.");
         }
     }
 
-    private int[] widths() {
-        int[] widths = new int[rows.get(0).cells.size()];
-        for (Row row : rows) {
-            for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], row.cells.get(i).length());
-            }
-        }
-        return widths;
+    private static int total(List<Column> columns) {
+        return columns.stream().mapToInt(column -> column.width + GAP).sum() - GAP;
     }
 
-    /** Wraps at spaces if there are any. */
+    /** Takes the excess from the widest columns, as far as they stay at their least width. */
+    private static void narrow(List<Column> columns, int width, ToIntFunction<Column> least) {
+        int excess = total(columns) - width;
+        if (excess > 0) {
+            Map<Column, Integer> floors = columns.stream().collect(toMap(column -> column, least::applyAsInt));
+            for (int i = 0; i < excess; i++) {
+                columns.stream()
+                        .filter(column -> column.width > floors.getOrDefault(column, 0))
+                        .max(Comparator.comparingInt(column -> column.width))
+                        .ifPresent(widest -> widest.width--);
+            }
+        }
+    }
+
+    private static List<String> lines(Row row, List<Column> columns, boolean colours) {
+        List<StringBuilder> lines = new ArrayList<>();
+        List<List<String>> cells = columns.stream()
+                .map(column -> wrapped(row.cells.get(column.index).text(), column.width))
+                .toList();
+        int height = cells.stream().mapToInt(List::size).max().orElse(1);
+        for (int part = 0; part < height; part++) {
+            lines.add(new StringBuilder());
+            for (int i = 0; i < columns.size(); i++) {
+                String text = part < cells.get(i).size() ? cells.get(i).get(part) : "";
+                State.Level level = row.cells.get(columns.get(i).index).level();
+                lines.getLast()
+                        .append(colours && !text.isEmpty() ? level.coloured(text) : text)
+                        .repeat(' ', columns.get(i).width - text.length() + GAP);
+            }
+        }
+        return lines.stream().map(line -> line.toString().stripTrailing()).toList();
+    }
+
     private static List<String> wrapped(String text, int width) {
         List<String> parts = new ArrayList<>();
         String rest = text;
         while (rest.length() > width) {
-            int space = rest.lastIndexOf(' ', width);
-            int end = space > 0 ? space : width;
+            int between = Math.max(rest.lastIndexOf(' ', width), rest.lastIndexOf(',', width - 1) + 1);
+            int end = between > 0 ? between : width;
             parts.add(rest.substring(0, end));
             rest = rest.substring(end).stripLeading();
         }
@@ -95,13 +153,25 @@ public final class Table {
         return parts;
     }
 
-    private static String line(List<State> cells, int[] widths, boolean colours) {
-        StringBuilder line = new StringBuilder();
-        for (int i = 0; i < widths.length; i++) {
-            State cell = cells.get(i);
-            line.append(colours ? cell.coloured() : cell.text())
-                    .append(" ".repeat(Math.max(0, widths[i] - cell.length()) + 2));
+    private final class Column {
+        private final int index;
+        private int width;
+
+        Column(int index) {
+            this.index = index;
+            this.width = texts().mapToInt(String::length).max().orElse(0);
         }
-        return line.toString().stripTrailing();
+
+        String heading() {
+            return rows.getFirst().cells.get(index).text();
+        }
+
+        int longestWord() {
+            return texts().flatMap(BREAK::splitAsStream).mapToInt(String::length).max().orElse(0);
+        }
+
+        private Stream<String> texts() {
+            return rows.stream().map(row -> row.cells.get(index).text());
+        }
     }
 }

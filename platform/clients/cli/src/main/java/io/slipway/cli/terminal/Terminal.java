@@ -93,6 +93,11 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean live, int width
         }
     }
 
+    /** The room for a table. Programs get each row whole, on one line. */
+    public int tableWidth() {
+        return screen ? width : Integer.MAX_VALUE;
+    }
+
     /** A line about work in progress. */
     public Progress progress() {
         return new Progress(this);
