@@ -31,31 +31,37 @@ class MainTest {
             });
 
     @Test
-    void preparedHelpMatchesTheCommandTree() {
+    void theHelpHasTheDozenCommandsOfDailyWorkOnOneScreen() {
         int exitCode = Cli.run(context, new String[] {"--help"}, () -> {
             throw new AssertionError("no command is built");
         });
+        String first = out.toString();
+        out.getBuffer().setLength(0);
 
         assertThat(exitCode).isZero();
-        assertThat(out.toString().lines()).allMatch(line -> line.length() < 100);
-        assertThat(words(out.toString()))
-                .as("help.txt in platform/clients/cli has to say what the commands say")
-                .isEqualTo(words(
-                        CommandTree.commandLine(context, Commands.all(Map.of())).getUsageMessage()));
+        assertThat(first.lines()).hasSizeLessThan(24).allMatch(line -> line.length() < 80);
+        assertThat(first).contains("slipway help all ");
+        assertThat(Cli.run(context, new String[] {"help", "all"}, () -> Commands.all(Map.of())))
+                .isZero();
+        assertThat(daily(first)).hasSize(12).isEqualTo(daily(out.toString()));
+        assertThat(CommandTree.commandLine(context, Commands.all(Map.of())).getSubcommands().keySet())
+                .allSatisfy(name -> assertThat(out.toString()).contains("\n  " + name + " "));
     }
 
-    /** Line breaks differ. */
-    private static String words(String text) {
-        return text.replaceAll("(?<=127.0.0.1:)\\s+", "")
-                .replaceAll("\\s+", " ")
-                .strip();
+    private static List<String> daily(String help) {
+        return help.lines()
+                .dropWhile(line -> !line.equals("Daily work:"))
+                .takeWhile(line -> !line.isEmpty())
+                .filter(line -> line.matches("  \\w.*"))
+                .map(line -> line.strip().split(" ", 2)[0])
+                .toList();
     }
 
     @Test
     void withoutACommandPrintsHelpAndFails() {
         assertThat(Cli.run(context, new String[0], () -> Commands.all(Map.of())))
                 .isEqualTo(2);
-        assertThat(out.toString()).startsWith("Usage: slipway").contains("  restore", "  app ");
+        assertThat(out.toString()).startsWith("Usage: slipway").contains("slipway help all", "  app ");
     }
 
     @Test

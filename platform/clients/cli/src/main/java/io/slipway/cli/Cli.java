@@ -25,6 +25,9 @@ public final class Cli {
                 || (args.length == 1 && List.of("--help", "-h", "help").contains(args[0]))) {
             return TopLevelHelp.print(context.terminal(), args.length == 0);
         }
+        if (List.of(args).equals(List.of("help", "all"))) {
+            return CommandTree.run(context, new String[] {"--help"}, more);
+        }
         OptionalInt quick = QuickCommands.run(context, args);
         return quick.isPresent() ? quick.getAsInt() : CommandTree.run(context, args, more);
     }

@@ -7,16 +7,16 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 
-/** The list of commands in {@code slipway --help}: in groups, with the daily ones first. */
+/** The list of commands in {@code slipway help all}: in groups, with the daily ones first. */
 final class Headings {
     private static final List<Group> GROUPS = List.of(
-            new Group("Daily work", "status deploy apply validate app pod job release package open"),
-            new Group("Finding a cause", "health events history top capacity port-forward diagnose"),
+            new Group("Daily work", "up deploy apply validate status health app job release secret package open"),
+            new Group("Finding a cause", "events history top capacity port-forward diagnose"),
             new Group(
                     "More for apps",
-                    "group deployment secret volume import export folder preview image network vip edge"),
+                    "pod group deployment volume import export folder preview image network vip edge"),
             new Group("Data and builds", "service pipeline spark ci"),
-            new Group("Starting a cluster", "up demo install master agent config restore bundle"),
+            new Group("Starting a cluster", "demo install master agent config restore bundle"),
             new Group("Running a cluster", "node backup alert team quota policy auth audit"),
             new Group("This program", "cluster version completion"));
 

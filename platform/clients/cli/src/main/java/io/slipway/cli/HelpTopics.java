@@ -96,7 +96,7 @@ record HelpTopics(Context context, Path folder) {
         }
         return failed(CommandException.usage("there is no command or topic '" + topic + "'."
                 + (best.isEmpty() ? " " : " These topics have a section that fits:" + best + "\n")
-                + "'slipway help topics' lists all topics, and 'slipway help' all commands."));
+                + "'slipway help topics' lists all topics, and 'slipway help all' all commands."));
     }
 
     private void print(Path text) throws IOException {

@@ -7,15 +7,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The output of {@code slipway --help}, as a prepared text. Creating the command tree takes longer than most commands,
- * because the class data archive cannot hold picocli, which is compiled for Java 5. A test compares this text with the
- * command tree.
+ * The output of {@code slipway --help}: the commands of daily work, on one screen. It is a prepared text, because
+ * creating the command tree takes longer than most commands. A test compares its names with the tree.
  */
 final class TopLevelHelp {
     private static final String TEXT = "help.txt";
-
-    /** Indentation of wrapped descriptions. */
-    private static final String INDENT = " ".repeat(16);
 
     private TopLevelHelp() {}
 
@@ -25,15 +21,11 @@ final class TopLevelHelp {
      * @param mistake whether this is a usage error, because the command is missing
      */
     static int print(Terminal terminal, boolean mistake) {
-        text().lines()
-                .map(line -> wrapped(line, Math.min(120, terminal.width())))
-                .forEach(line -> {
-                    if (mistake) {
-                        terminal.note(line);
-                    } else {
-                        terminal.line(line);
-                    }
-                });
+        if (mistake) {
+            terminal.note(text());
+        } else {
+            terminal.line(text());
+        }
         return mistake ? 2 : 0;
     }
 
@@ -46,21 +38,5 @@ final class TopLevelHelp {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Wraps at spaces. */
-    private static String wrapped(String line, int width) {
-        String indent = line.startsWith("  ") ? INDENT : "";
-        StringBuilder lines = new StringBuilder();
-        String rest = line;
-        while (rest.length() >= width) {
-            int blank = rest.lastIndexOf(' ', width - 1);
-            if (blank <= indent.length()) {
-                break;
-            }
-            lines.append(rest, 0, blank).append('\n');
-            rest = indent + rest.substring(blank + 1);
-        }
-        return lines.append(rest).toString();
     }
 }
