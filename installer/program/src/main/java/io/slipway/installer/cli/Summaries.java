@@ -44,7 +44,7 @@ final class Summaries {
         }
         table.print(terminal);
         String door = door(session);
-        terminal.line("Release " + release.id().id() + ", " + Format.seconds(time) + ". Front door: " + door);
+        terminal.line("Release " + release.id().id() + ", " + Format.seconds(time) + ". API port: " + door);
     }
 
     /** Shows how to log in, without the password. */

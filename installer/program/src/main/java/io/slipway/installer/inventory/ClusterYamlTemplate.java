@@ -72,7 +72,7 @@ public final class ClusterYamlTemplate {
         text.append("# http-proxy: http://proxy.example:3128\n");
         text.append("# https-proxy: http://proxy.example:3128\n");
         text.append("# no-proxy: [.example]\n\n");
-        text.append("# Your own certificate for users of the front door; nodes always have one from the cluster:\n");
+        text.append("# Your own certificate for users of the API port; nodes always have one from the cluster:\n");
         text.append("# tls-certificate: front-door.pem\n");
         text.append("# tls-key: front-door.key\n\n");
         text.append("# More settings of the daemons (docs/reference/configuration.md):\n");

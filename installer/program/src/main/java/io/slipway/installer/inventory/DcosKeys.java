@@ -81,7 +81,7 @@ final class DcosKeys {
             new Idle("no telemetry is sent", List.of("telemetry_enabled", "ui_tracking", "intercom_enabled")),
             new Idle("the web interface of DC/OS is not included", List.of("ui_update_enabled", "ui_banner*")),
             new Idle(
-                    "the front door only supports TLS 1.2 and 1.3, and sets its headers itself",
+                    "the API port only supports TLS 1.2 and 1.3, and sets its headers itself",
                     List.of("adminrouter_*")),
             new Idle(
                     "preflight and postflight have their own checks, including clocks",

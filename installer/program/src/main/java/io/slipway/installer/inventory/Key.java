@@ -12,7 +12,7 @@ public enum Key {
             "",
             "a free IPv4 address in the masters' network",
             "none",
-            "A [floating address](network.md#a-floating-address-for-the-masters) for users of the front door."),
+            "A [floating address](network.md#a-floating-address-for-the-masters) for users of the API port."),
     AGENTS("agents", "agent_list", "hosts", "none", "The hosts that run tasks. A master can also be an agent."),
     PUBLIC_AGENTS(
             "public-agents",
@@ -102,7 +102,7 @@ public enum Key {
             "",
             "a file",
             "none",
-            "Your own certificate for users of the front door, in PEM format, leaf first. Users connect to the DNS"
+            "Your own certificate for users of the API port, in PEM format, leaf first. Users connect to the DNS"
                     + " names in it."),
     CERTIFICATE_KEY(
             "tls-key",

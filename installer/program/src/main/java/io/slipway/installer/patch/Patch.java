@@ -136,7 +136,7 @@ public final class Patch {
                 .interrupted(cluster.address(host))
                 .forEach(app -> all.add(app + " only runs here, and will be interrupted"));
         if (order.reboot() && setting.inventory().masters().equals(List.of(host))) {
-            all.add("it is the only master, so the front door is down while it reboots");
+            all.add("it is the only master, so the API port is down while it reboots");
         }
         return all;
     }

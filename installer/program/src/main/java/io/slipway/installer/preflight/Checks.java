@@ -289,7 +289,7 @@ final class Checks {
     static Map<Integer, String> needed(HostSpec host, Ports ports) {
         Map<Integer, String> needed = new java.util.TreeMap<>();
         if (host.isMaster()) {
-            needed.put(ports.frontDoor(), "the front door");
+            needed.put(ports.frontDoor(), "the API port");
             needed.put(ports.log(), "the log");
         }
         if (host.runsTasks()) {

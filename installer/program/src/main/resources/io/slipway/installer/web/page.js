@@ -569,7 +569,7 @@ function renderSummary() {
     running("postflight") ? status("Checking the cluster") : null,
     refusal("postflight"), state.phase === "setup" ? refusal("install") : null,
     well ? el("div", { className: "banner ok big" }, el("strong", { textContent: "The cluster is running." }),
-      el("p", {}, "Front door: ", el("a", { href: deploy.url, target: "_blank", rel: "noopener", textContent: deploy.url })))
+      el("p", {}, "API port: ", el("a", { href: deploy.url, target: "_blank", rel: "noopener", textContent: deploy.url })))
     : failed.length ? banner("bad", "The deployment failed on " + count(failed.length, "host") + ".")
     : bad ? banner("bad", "The cluster is installed, but its check found " + count(bad, "error") + ".") : null);
   show($("summary-hosts"), el("h2", { textContent: "Hosts" }),
