@@ -46,3 +46,7 @@
   examples: '^slipway master finalize'
   facts: ['^- out/(level|latest) = 4$', '^\+ out/(level|latest) = 5$']
   changelog: The log has format level 5
+- cli: [new]
+  examples: '^slipway master list'
+  facts: ['^[-+] out: MASTER ROLE ']
+  changelog: The column `FRONT DOOR` of `master list` is `API PORT`

@@ -108,13 +108,11 @@ public record DiskClaim(Path folder, Kind kind, long sizeBytes, boolean strict, 
             return "raise the package's option for it, as with 'slipway package update " + name + " --app-id " + id
                     + " --set node.disk=" + mb + "'";
         }
-        boolean job = task.command().environment().containsKey("SLIPWAY_JOB_RUN");
-        if (kind == Kind.SANDBOX && task.group() == null && !job) {
+        if (kind == Kind.SANDBOX && name != null && task.group() == null) { // a package has no file
             return "give it more with 'slipway app update " + id + " disk=" + mb + "'";
         }
         String field = kind == Kind.SANDBOX ? "disk: " : kind == Kind.VOLUME ? "its size: " : "a volume of size: ";
-        return "set " + field + mb + " in the file of " + id + ", and run 'slipway "
-                + (job ? "job update " + id + " -f FILE'" : "deploy FILE'");
+        return "set " + field + mb + " in the file of " + id + ", and run 'slipway deploy -f FILE'";
     }
 
     private static long mebibytes(long bytes) {

@@ -82,10 +82,10 @@ class DiskClaimTest {
                                 TestTasks.shell("spark@driver-1", "true"))
                         .map(task -> claims(task).get(0).remedy(50L << 20)))
                 .containsExactly(
-                        "give it more with 'slipway app update /shop/db disk=100'",
-                        "set its size: 100 in the file of /shop/db, and run 'slipway deploy FILE'",
+                        "set disk: 100 in the file of /shop/db, and run 'slipway deploy -f FILE'",
+                        "set its size: 100 in the file of /shop/db, and run 'slipway deploy -f FILE'",
                         "raise the package's option for it, as with 'slipway package update kafka --app-id /shop/db --set node.disk=100'",
-                        "set disk: 100 in the file of shop.report, and run 'slipway job update shop.report -f FILE'",
+                        "set disk: 100 in the file of shop.report, and run 'slipway deploy -f FILE'",
                         "give it 100 MiB of disk in the settings of its framework");
     }
 }

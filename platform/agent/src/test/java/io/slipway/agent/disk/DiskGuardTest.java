@@ -129,7 +129,7 @@ class DiskGuardTest {
                 2);
         assertThat(stopped(greedy))
                 .isEqualTo(
-                        "disk limit exceeded: its sandbox holds 3 MiB of 2 MiB; give it more with 'slipway app update /shop/web disk=6'");
+                        "disk limit exceeded: its sandbox holds 3 MiB of 2 MiB; set disk: 6 in the file of /shop/web, and run 'slipway deploy -f FILE'");
         assertThat(sandbox(greedy).resolve("d/stdout")).hasSize(2_500_000);
         assertRuns(modest);
         assertRuns(without);

@@ -59,7 +59,7 @@ class DiskRuleTest {
                 .extracting(DiskRule.Stop::message)
                 .isEqualTo(
                         "stopped, because the node's disk has only 3000 MiB left, and this task is furthest over its size: its sandbox"
-                                + " holds 2000 MiB without a size; give it more with 'slipway app update /writer disk=4000'");
+                                + " holds 2000 MiB without a size; set disk: 4000 in the file of /writer, and run 'slipway deploy -f FILE'");
     }
 
     @Test

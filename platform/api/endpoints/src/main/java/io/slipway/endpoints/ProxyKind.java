@@ -8,7 +8,7 @@ import java.util.Set;
 /** The ways in which requests reach tasks. */
 public enum ProxyKind {
     /** {@code /service/NAME} of a master. */
-    FRONT_DOOR("front door"),
+    FRONT_DOOR("API port"),
     /** The virtual IPs of a node. They carry connections, and see no requests. */
     VIP("virtual IPs"),
     /** A load balancer. */

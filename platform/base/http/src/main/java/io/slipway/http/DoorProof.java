@@ -32,7 +32,7 @@ public final class DoorProof {
             return CompletableFuture.completedStage(HttpResponse.message(
                     403,
                     shown.isEmpty()
-                            ? "this service only takes requests through the cluster's front door, at /service/NAME/"
+                            ? "this service only takes requests through the cluster's API port, at /service/NAME/"
                             : "a secret of this service has changed since it started; restart its app"));
         };
     }

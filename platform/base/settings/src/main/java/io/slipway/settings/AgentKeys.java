@@ -17,7 +17,7 @@ public final class AgentKeys {
     public static final Setting<Integer> PORT = CommonKeys.port(5051);
     public static final Setting<List<URI>> MASTERS = Setting.of(
                     "masters",
-                    "the address of a master's front door such as http://10.0.0.1:7070",
+                    "the address of a master's API port such as http://10.0.0.1:7070",
                     text -> URI.create(CommonKeys.url(text)),
                     "All masters of the cluster. The agent finds the leader.")
             .list();

@@ -27,7 +27,7 @@ public final class MasterKeys {
                     "a port",
                     text -> Integer.valueOf(
                             Setting.require(text, text.matches("\\d{1,5}") && Integer.parseInt(text) <= 65535)),
-                    "Up to four further ports of the front door, with the same logins and TLS."
+                    "Up to four more API ports, with the same logins and TLS."
                             + " `8080,5050` are those of Marathon and Mesos in DC/OS.")
             .or("")
             .list();
@@ -46,7 +46,7 @@ public final class MasterKeys {
     public static final Setting<Optional<Path>> TLS_CERTIFICATE = CommonKeys.file(
             "tls-certificate",
             "a file with certificates in PEM, the server's first",
-            "Your own certificate for the front door. Clients that request one of its DNS names"
+            "Your own certificate for the API port. Clients that request one of its DNS names"
                     + " get it; others get the cluster's certificate.");
     public static final Setting<Optional<Path>> TLS_KEY = CommonKeys.file(
             "tls-key",
@@ -102,7 +102,7 @@ public final class MasterKeys {
     public static final Setting<Optional<Boolean>> AUTH = Setting.flag(
                     "auth",
                     "Whether users must log in. By default, they must if `tls-folder` is set. Without a"
-                            + " login, anyone who can reach the front door controls the cluster.")
+                            + " login, anyone who can reach the API port controls the cluster.")
             .optional();
     public static final Setting<Optional<Path>> LOG_KEY_FILE = Setting.of(
                     "log-key-file",

@@ -397,8 +397,8 @@ class DeployTest {
         CommandRun run = deploy(Map.of(), "-f", definition(definition), "--dry-run");
 
         assertThat(run.out())
-                .contains("cmd serve -> serve $PORT0 \\u001b[31m; healthChecks removed")
-                .contains("warning: /shop/cart: it has no healthChecks");
+                .contains("cmd serve -> serve $PORT0 \\u001b[31m; health removed")
+                .contains("warning: /shop/cart: it has no 'health'");
     }
 
     @Test
@@ -506,7 +506,7 @@ class DeployTest {
 
         assertThat(run.exitCode()).isZero();
         assertThat(run.out()).isEqualTo("""
-            /shop/cart: cmd serve -> new; healthChecks removed
+            /shop/cart: cmd serve -> new; health removed
             step 1: RestartApplication /shop/cart
             no room
               too large

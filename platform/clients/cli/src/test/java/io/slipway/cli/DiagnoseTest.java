@@ -106,7 +106,7 @@ class DiagnoseTest {
         assertThat(entries).containsKey("homes/home/logs/slipway.log").doesNotContainKey("cluster/apps.json");
         assertThat(entries.get("README.txt"))
                 .contains("cluster/info.json: GET /v2/info: ")
-                .contains("cluster/apps.json: skipped, because the front door did not respond before")
+                .contains("cluster/apps.json: skipped, because the API port did not respond before")
                 .contains("homes/home/threads.txt: no process uses this home");
     }
 

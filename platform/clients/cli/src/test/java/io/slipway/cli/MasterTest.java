@@ -39,7 +39,7 @@ class MasterTest {
 
         assertThat(run.out().lines().map(line -> line.replaceAll(" {2,}", "|").strip()))
                 .containsExactly(
-                        "MASTER|ROLE|LAG|LAST CONTACT|ADDRESS|FRONT DOOR|VERSION",
+                        "MASTER|ROLE|LAG|LAST CONTACT|ADDRESS|API PORT|VERSION",
                         "m1|leader|0|-|10.0.0.1:7071|http://10.0.0.1:7070|0.2.0+0a1b2c3d",
                         "m2|follower|12|now|10.0.0.2:7071|-|0.1.0",
                         "m3|follower|-|65 s ago|10.0.0.3:7071|-|-");

@@ -91,7 +91,7 @@ public final class CertificateHealth {
                         .problem(
                                 now,
                                 "front-door",
-                                "your certificate for the front door",
+                                "your certificate for the API port",
                                 "; replace the files of tls-certificate and tls-key",
                                 DEPLOY))
                 .ifPresent(problems::add);

@@ -178,7 +178,7 @@ class StagedReleaseTest {
         proxy.follows = false;
         begin(MANUAL);
         cluster.advance(Duration.ofSeconds(15));
-        assertThat(reach(Phase.SHIFTING).note()).isEqualTo("no acknowledgement from front door on fake");
+        assertThat(reach(Phase.SHIFTING).note()).isEqualTo("no acknowledgement from API port on fake");
         proxy.follows = true;
 
         reach(Phase.HOLDING);

@@ -57,7 +57,7 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
                             "POST",
                             NODE,
                             Need.NODE,
-                            "Takes the report of a front door or of virtual IPs.")
+                            "Takes the report of an API port or of virtual IPs.")
                     .by((api, request, path) -> api.receive(request, TrafficApi::kind)),
             Route.of("reportTraffic", "POST", BALANCER, Need.BALANCER, "Takes the report of a load balancer.")
                     .reads(Balancers.Report.class)

@@ -29,7 +29,7 @@ public record JoinTokenAuth(BearerToken token, HttpHandler masters, HttpHandler 
         }
         HttpResponse.Full answer = HttpResponse.message(
                 401,
-                "an agent answers only masters and its own tasks; use /agent/<agent id> at a master's front door, or"
+                "an agent answers only masters and its own tasks; use /agent/<agent id> at a master's API port, or"
                         + " send the join token as a bearer token");
         return CompletableFuture.completedStage(new HttpResponse.Full(
                 401, answer.headers().with("WWW-Authenticate", "Bearer realm=\"slipway\""), answer.body()));

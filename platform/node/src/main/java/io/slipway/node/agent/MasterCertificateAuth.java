@@ -17,6 +17,6 @@ record MasterCertificateAuth(HttpHandler handler) implements HttpHandler {
         return request.peer().filter(peer -> peer.role() == Peer.Role.MASTER).isPresent()
                 ? handler.handle(request)
                 : CompletableFuture.completedFuture(HttpResponse.message(
-                        403, "an agent answers only masters; use /agent/<agent id> at a master's front door"));
+                        403, "an agent answers only masters; use /agent/<agent id> at a master's API port"));
     }
 }

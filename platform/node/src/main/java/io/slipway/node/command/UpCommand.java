@@ -109,7 +109,7 @@ final class UpCommand implements Callable<Integer> {
             names = "--extra-ports",
             paramLabel = "PORT",
             split = ",",
-            description = "Further ports of the front door: 8080,5050 are those of Marathon and Mesos in DC/OS.")
+            description = "More API ports: 8080,5050 are those of Marathon and Mesos in DC/OS.")
     private List<Integer> extraPorts = List.of();
 
     @Option(

@@ -93,7 +93,7 @@ public record MembershipSettings(String self, List<Member> members, boolean join
                         + " one that the other masters can reach");
         problems.check(
                 own.port() != listen.port() || !own.host().equals(listen.host()),
-                "members: " + own.address() + " of '" + own.id() + "' is also the address of this master's front door;"
+                "members: " + own.address() + " of '" + own.id() + "' is also the address of this master's API port;"
                         + " the log needs its own port");
     }
 

@@ -312,7 +312,7 @@ class RefusedChangesTest {
         assertThat(run(0, "deploy --dry-run -f " + unserved)).contains("warning: no edge routes early.test");
         assertThat(run(2, "deploy --strict -f " + unserved)).contains("no edge routes early.test");
         assertThat(run(1, "app add --strict " + unserved)).contains("no edge routes early.test");
-        assertThat(run(2, "deploy --strict -f " + unchecked)).contains("it has no healthChecks");
+        assertThat(run(2, "deploy --strict -f " + unchecked)).contains("it has no 'health'");
         assertThat(client().apps().find("/early")).isEmpty();
     }
 
@@ -359,7 +359,7 @@ class RefusedChangesTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "checks | {'id':'/checks/web','cmd':'run $PORT0','instances':0}                  | no healthChecks",
+                "checks | {'id':'/checks/web','cmd':'run $PORT0','instances':0}                  | no 'health'",
                 "hosted | {'id':'/hosted/web','cmd':'run','hosts':'hosted.test','health':'/'} | no edge routes"
             })
     void aStrictFolderWithAWarningChangesNothing(String name, String app, String warning) throws IOException {

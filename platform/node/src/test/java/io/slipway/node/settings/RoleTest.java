@@ -201,6 +201,6 @@ class RoleTest {
         assertThat(problems(Map.of("member-id", "a", "members", "a@127.0.0.1:7070")))
                 .singleElement()
                 .asString()
-                .contains("also the address of this master's front door");
+                .contains("also the address of this master's API port");
     }
 }

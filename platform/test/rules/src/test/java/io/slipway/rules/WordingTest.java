@@ -6,6 +6,7 @@ import io.slipway.testing.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -31,6 +32,40 @@ class WordingTest {
 
     /** They choose which lines of a log, or which part of a line of progress, to show. */
     private static final String OF_LOGS = "FailureReason LaterBuild ServiceProgress";
+
+    /** What the guides call otherwise, and advice to put something on the cluster without deploy or apply. */
+    private static final Pattern NOT_OF_THE_GUIDES = Pattern.compile("(?i)front door|\\bno healthChecks"
+            + "|'slipway (app|pod|group|job) add\\b|slipway deploy [A-Z]{4}\\b");
+
+    @Test
+    void messagesUseTheWordsOfTheGuides() throws IOException {
+        Set<String> others = new TreeSet<>();
+        for (String ending : List.of(".java", ".js", ".txt")) {
+            for (Path file : SourceTree.files(ending)) {
+                if (file.toString().contains("/src/main/") && !file.toString().contains("platform/test/")) {
+                    String texts = Files.readString(file)
+                            .replaceAll("(?m)^\\s*(/?\\*|#).*|(^|\\s)// .*", "")
+                            .replaceAll("\"\\s*\\+ \"", "");
+                    NOT_OF_THE_GUIDES.matcher(texts).results().forEach(found -> others.add(file.getFileName() + ": " + found.group()));
+                }
+            }
+        }
+
+        assertThat(others).as("say API port, health, and 'slipway deploy -f FILE'").isSubsetOf("OneShots.java: 'slipway job add");
+    }
+
+    /** Only the number of such lines does not depend on the terminal. */
+    @Test
+    void commandsFitTheirTablesToTheTerminal() throws IOException {
+        Pattern fullWidth = Pattern.compile("(?s)new Table\\(.*\\b(table|queue)\\.lines\\(\\)(?!\\.size)");
+        for (Path file : SourceTree.files(".java")) {
+            if (file.toString().contains("/src/main/") && Files.readString(file).contains("cli.terminal.Table;")) {
+                assertThat(fullWidth.matcher(Files.readString(file)).find())
+                        .as("%s has to call print, or lines with Terminal.tableWidth()", file)
+                        .isFalse();
+            }
+        }
+    }
 
     @Test
     void onlyFixedWordingReadsOurOwnSentences() throws IOException {

@@ -54,7 +54,7 @@ final class RingEndpoint implements UnaryOperator<String> {
             for (String member : app.get()
                     .map(state ->
                             LostMembers.of(state, view.unreachable(), Membership::endpoint, JoinStatus::isJoining))
-                    .orElseThrow(() -> new IllegalStateException("the front door has no such app"))) {
+                    .orElseThrow(() -> new IllegalStateException("the cluster has no such app"))) {
                 System.err.println("removing the member at " + member + ", whose data is lost");
                 RepairMark.in(data.toPath()).set(true);
                 cassandra.remove(member);

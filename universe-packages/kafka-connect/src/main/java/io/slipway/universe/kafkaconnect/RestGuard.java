@@ -69,7 +69,7 @@ public final class RestGuard implements ConnectRestExtension, ContainerRequestFi
                         request.getMethod() + " " + request.getUriInfo().getPath(false))
                 .matches()) {
             String message = request.getHeaderString(DoorProof.FIELD) == null
-                    ? "this service only takes requests through the cluster's front door, at /service/NAME/"
+                    ? "this service only takes requests through the cluster's API port, at /service/NAME/"
                     : "the secret rest-key of this service has changed since it started; restart its app";
             request.abortWith(Response.status(403)
                     .type("application/json")

@@ -62,7 +62,7 @@ public final class ChangeSummary {
     private static List<String> ofApps(Json before, Json after) {
         List<String> lines = new ArrayList<>();
         for (String field : names(before, after)) {
-            compare(field, before.get(field), after.get(field), lines);
+            compare(field.equals("healthChecks") ? "health" : field, before.get(field), after.get(field), lines);
         }
         FileDiff.between(before, after).summary().ifPresent(lines::add);
         return lines;

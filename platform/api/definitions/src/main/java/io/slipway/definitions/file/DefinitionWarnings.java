@@ -23,7 +23,7 @@ public final class DefinitionWarnings {
     public static List<String> on(Json app, Duration settleTime) {
         List<String> advice = new ArrayList<>();
         if (!new App(app).hasHealthChecks() && serves(app)) {
-            advice.add((new App(app).isPod() ? "no container has a healthCheck" : "it has no healthChecks")
+            advice.add((new App(app).isPod() ? "no container has a healthCheck" : "it has no 'health'")
                     + ": instances count as live after running for " + settleTime.toSeconds()
                     + " s and accepting connections, even if they answer with errors");
         }

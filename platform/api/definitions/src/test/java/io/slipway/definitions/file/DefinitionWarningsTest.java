@@ -23,7 +23,7 @@ class DefinitionWarningsTest {
                 "'cmd':'serve','labels':{'DCOS_SERVICE_NAME':'web'}"
             })
     void warnsAboutServicesWithoutHealthChecks(String fields) {
-        assertThat(on(fields)).singleElement().asString().contains("no healthChecks", "running for 5 s");
+        assertThat(on(fields)).singleElement().asString().contains("no 'health'", "running for 5 s");
         assertThat(on(fields.replace(",'healthChecks':[]", "") + ",'healthChecks':[{}]"))
                 .isEmpty();
     }

@@ -140,7 +140,7 @@ public record TlsFolder(
             problems.check(
                     !CertificateNames.dnsNames(leaf).isEmpty(),
                     certificate + " has no host in its subject alternative names, so it would never be used;"
-                            + " expected the DNS names of the front door");
+                            + " expected the DNS names of the API port");
         }
         return pair;
     }

@@ -50,7 +50,7 @@ final class AppList extends ApiCommand {
             terminal()
                     .line(
                             label.isEmpty()
-                                    ? "There are no apps. Create one with 'slipway app add FILE'."
+                                    ? "There are no apps. Create one with 'slipway deploy -f FILE'."
                                     : "No app has the label " + label + ".");
             return;
         }

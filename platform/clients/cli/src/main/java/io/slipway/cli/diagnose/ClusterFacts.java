@@ -113,7 +113,7 @@ final class ClusterFacts {
 
     private void fetch(String name, String path) {
         if (!error.isEmpty()) {
-            bundle.missing(name, "skipped, because the front door did not respond before");
+            bundle.missing(name, "skipped, because the API port did not respond before");
             return;
         }
         progress.accept(name);

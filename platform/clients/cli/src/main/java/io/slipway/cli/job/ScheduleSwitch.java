@@ -29,7 +29,7 @@ abstract class ScheduleSwitch extends ApiCommand {
         Job before = client().jobs().get(id);
         if (before.schedules().isEmpty()) {
             throw new CommandException(
-                    "job " + id + " has no schedule; add one with 'slipway job update " + id + " --cron ...'.");
+                    "job " + id + " has no schedule; set 'schedule' in its file, and run 'slipway deploy -f FILE'.");
         }
         List<String> ids = chosen.isEmpty()
                 ? before.schedules().stream()

@@ -34,7 +34,7 @@ final class MasterList extends ApiCommand {
             terminal().json(Json.array(masters.stream().map(Master::json).toList()));
             return;
         }
-        Table table = new Table("MASTER", "ROLE", "LAG", "LAST CONTACT", "ADDRESS", "FRONT DOOR", "VERSION");
+        Table table = new Table("MASTER", "ROLE", "LAG", "LAST CONTACT", "ADDRESS", "API PORT", "VERSION");
         for (Master master : masters) {
             table.row(
                     master.id(),

@@ -34,7 +34,7 @@ final class PodList extends ApiCommand {
             return;
         }
         if (pods.isEmpty()) {
-            terminal().line("There are no pods. Create one with 'slipway pod add FILE'.");
+            terminal().line("There are no pods. Create one with 'slipway deploy -f FILE'.");
             return;
         }
         Map<String, QueueEntry> waiting = client().queue().list().stream()

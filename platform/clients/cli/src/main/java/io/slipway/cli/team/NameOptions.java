@@ -27,7 +27,7 @@ final class NameOptions {
             names = "--service",
             paramLabel = "NAME",
             split = ",",
-            description = "Name below /service/ at the front door.")
+            description = "Name below /service/ at the API port.")
     private List<String> services = new ArrayList<>();
 
     @Option(

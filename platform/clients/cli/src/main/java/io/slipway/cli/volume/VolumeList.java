@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /** Lists volumes. */
 @Command(
         name = "list",
-        description = "Lists persistent volumes with their real usage, and data that no app has any more.",
+        description = "Lists volumes with their real usage, and data that no app has any more.",
         footer = {"%nExamples:", "  slipway volume list /shop", "  slipway volume list --orphans"})
 final class VolumeList extends ApiCommand {
     @Parameters(arity = "0..1", paramLabel = "ID", description = "Only those of this app, pod or group.")

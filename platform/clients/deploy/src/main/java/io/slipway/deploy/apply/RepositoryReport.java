@@ -44,7 +44,7 @@ record RepositoryReport(SlipwayClient client, String url, Consumer<String> note,
         }
         if (!client.network().status().teams().equals("closed")) {
             warn.accept("teams are not closed, so previews and the builds of pull requests reach production over the"
-                    + " network; 'slipway network close' closes them");
+                    + " network; 'slipway health --production' says how to close them");
         }
     }
 

@@ -76,7 +76,7 @@ public final class Apps {
                 .map(near -> " Did you mean '" + near + "'?")
                 .orElse(
                         ids.isEmpty()
-                                ? " There are no apps; create one with 'slipway app add'."
+                                ? " There are no apps; create one with 'slipway deploy -f FILE'."
                                 : " 'slipway app list' lists all apps.");
         return new DeployException(DeployException.Code.NOT_FOUND, "there is no app '" + absolute(id) + "'." + hint);
     }

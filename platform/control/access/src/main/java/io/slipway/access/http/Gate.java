@@ -47,7 +47,7 @@ import java.util.concurrent.CompletionStage;
  */
 public final class Gate implements HttpHandler {
     public static final List<Meter> METERS =
-            List.of(Meter.counter("auth.refused", "Requests refused at the front door, by status.", "status"));
+            List.of(Meter.counter("auth.refused", "Requests refused at the API port, by status.", "status"));
 
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
 

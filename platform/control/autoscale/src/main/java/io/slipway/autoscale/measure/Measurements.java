@@ -189,7 +189,7 @@ public final class Measurements {
             return Reading.none(
                     "requestsPerInstance",
                     samples.isEmpty()
-                            ? "no front door or edge reports requests to its instances"
+                            ? "no API port or edge reports requests to its instances"
                             : "counting has just begun");
         }
         return average(Reading.Target.of("requestsPerInstance", "/s", target), state, ready, values);

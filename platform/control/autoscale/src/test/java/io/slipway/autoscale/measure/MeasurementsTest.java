@@ -165,7 +165,7 @@ class MeasurementsTest {
     @Test
     void withoutAProxyNoRequestsAreNoData() {
         assertThat(read("'requestsPerInstance':5"))
-                .containsExactly("no data: no front door or edge reports requests to its instances");
+                .containsExactly("no data: no API port or edge reports requests to its instances");
         proxies.watch("test", List.of(new Watch("young", Set.of(ProxyKind.EDGE), 100, Watch.Purpose.COUNT)));
         report(0);
         assertThat(read("'requestsPerInstance':5")).containsExactly("no data: counting has just begun");

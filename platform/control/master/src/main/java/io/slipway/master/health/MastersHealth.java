@@ -106,7 +106,7 @@ public final class MastersHealth implements ClusterHealth.Masters {
     }
 
     private static NodeHealth silent(MemberStatus member, String why) {
-        String cause = "master '" + member.member().id() + "' does not report its health at its front door: " + why;
+        String cause = "master '" + member.member().id() + "' does not report its health at its API port: " + why;
         return node(member, List.of(NodeHealth.down(LOG, cause, LOOK)), false);
     }
 

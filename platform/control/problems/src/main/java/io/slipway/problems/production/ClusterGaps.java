@@ -103,7 +103,7 @@ record ClusterGaps(ClusterFacts facts, List<Gap> found) {
                         + (hosts.size() > HOSTS_NAMED ? " and " + (hosts.size() - HOSTS_NAMED) + " more" : "")
                         + "; set " + setting + " in " + (installed ? "'agent-settings' of cluster.yaml" : "agent.conf")
                         + " first",
-                installed ? "slipway install deploy" : "systemctl restart slipway-agent");
+                installed ? "slipway install" : "systemctl restart slipway-agent");
     }
 
     private void isolation() {
@@ -126,21 +126,34 @@ record ClusterGaps(ClusterFacts facts, List<Gap> found) {
                     "policies-not-enforced",
                     "policies are only reported, so a developer can control the agents",
                     "slipway policy enforce");
-            unless(
+            network(
                     network.on() && network.closesTeams(),
                     "open-teams",
                     "every task can connect to the tasks of all teams",
+                    "network-teams: closed",
                     network.on() ? "slipway network close" : "slipway network on");
         }
-        unless(
+        network(
                 network.closesPorts(),
                 "open-ports",
                 "every machine that reaches an agent can connect to its tasks",
+                "network-ports: closed",
                 network.on() ? "slipway network close --ports" : "slipway network on");
-        unless(
+        network(
                 network.encrypted() || facts.agents().size() < 2,
                 "plain-network",
                 "traffic between agents is not encrypted, including the passwords of data services",
+                "network-wireguard: true",
                 "slipway network on --wireguard");
+    }
+
+    /** The network of an installed cluster is set in its cluster.yaml, and that of any other by a command. */
+    private void network(boolean closed, String kind, String cause, String key, String command) {
+        if (facts.masters().installed()) {
+            String keys = (facts.network().on() ? "" : "'network: true' and ") + "'" + key + "'";
+            unless(closed, kind, cause + "; set " + keys + " in cluster.yaml first", "slipway install");
+        } else {
+            unless(closed, kind, cause, command);
+        }
     }
 }

@@ -56,7 +56,7 @@ final class WorkloadGaps {
                 Gap.of(
                         kind,
                         app,
-                        "its host path or external volume gets no backups; use a persistent volume instead, or back"
+                        "its host path or external volume gets no backups; keep the data in 'volumes' instead, or back"
                                 + " it up yourself",
                         "");
             case SWITCHED_OFF ->

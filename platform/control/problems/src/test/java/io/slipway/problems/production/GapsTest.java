@@ -81,6 +81,28 @@ class GapsTest {
     }
 
     @Test
+    void theNetworkOfAnInstalledClusterIsChangedInItsFile() {
+        assertThat(plainNetwork(true).cause()).endsWith("set 'network-wireguard: true' in cluster.yaml first");
+        assertThat(plainNetwork(true).next()).isEqualTo("slipway install");
+        assertThat(plainNetwork(false).next()).isEqualTo("slipway network on --wireguard");
+    }
+
+    private Gap plainNetwork(boolean installed) {
+        ClusterFacts facts = new ClusterFacts(
+                new Masters(3, true, installed, true, true),
+                List.of(new Agent("a", true, true), new Agent("b", true, true)),
+                new Network(true, false, false, false),
+                facts().backups(),
+                data,
+                facts().receivers(),
+                specs,
+                _ -> false,
+                _ -> 0,
+                Map.of());
+        return ClusterGaps.find(facts).getLast();
+    }
+
+    @Test
     void dataNeedsABackupOnAnyNumberOfNodes() {
         app("/shop/files", 3, "");
         install("postgresql", "/shop/one", 1, "{}");

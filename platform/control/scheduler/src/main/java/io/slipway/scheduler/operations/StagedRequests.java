@@ -94,7 +94,7 @@ final class StagedRequests {
         } else if (staging.checks().equals(ReleaseCheck.USUAL)) {
             return request.policy().with(staging.with(List.of()));
         } else if (staging.checks().stream().anyMatch(check -> check.type().isOfProxies())) {
-            throw ApiError.unprocessable("The checks error-rate and latency need requests through the front door or a"
+            throw ApiError.unprocessable("The checks error-rate and latency need requests through the API port or a"
                     + " load balancer, but " + present.get(0).id()
                     + " has neither DCOS_SERVICE_NAME nor HAPROXY_GROUP.");
         }

@@ -39,7 +39,7 @@ function Charts({ history, listed }) {
     <small>
       ${['deployment', 'scaling', 'failure'].map(kind => html`<${Sign} of=${{ kind }} /> ${kind} · `)}
       One point per ${duration(history.stepSeconds)}. Drag over a chart to zoom in.
-      ${!charts.some(chart => chart.title === 'Requests') && ' No requests were counted: only edge and the front door do that.'}
+      ${!charts.some(chart => chart.title === 'Requests') && ' No requests were counted: only edge and the API port do that.'}
     </small>
     ${listed && html`<${Marks} all=${history.marks} />`}`;
 }

@@ -33,7 +33,7 @@ export function Addresses({ service, spec }) {
   return html`
     <${Card} title="Addresses">
       <${Facts} of=${[
-        ['Front door', site && html`<${Address} text=${location.origin + site} to=${site} />`],
+        ['API port', site && html`<${Address} text=${location.origin + site} to=${site} />`],
         ...[...hosts].slice(0, 20).map(host => ['Edge', html`<${Address} text=${host} />`]),
         ...vips.filter(vip => vip.owner === service.id).map(vip => ['Virtual IP', html`<${Address} text=${vip.vip} />`]),
         ['DNS', html`<${Address} text=${name} />`],

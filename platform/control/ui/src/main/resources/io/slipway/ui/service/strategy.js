@@ -50,7 +50,7 @@ export function Strategy({ how, onChange }) {
           </label>`}
         ${isStaged(how) && html`
           ${check('approval', 'Wait for approval', 'Otherwise it goes on by itself, a canary after a minute.')}
-          ${check('checked', 'Compare error rates', 'It needs HTTP requests through edge or the front door.')}`}
+          ${check('checked', 'Compare error rates', 'It needs HTTP requests through edge or the API port.')}`}
       </div>
     <//>`;
 }

@@ -34,7 +34,7 @@ public record Peers(int index, Supplier<Optional<AppState>> app) {
      */
     public Map<Integer, NodeReport> reports() throws InterruptedException {
         AppState state = app.get()
-                .orElseThrow(() -> new DiscoveryException("the front door does not know this node's app any more"));
+                .orElseThrow(() -> new DiscoveryException("the cluster does not know this node's app any more"));
         Map<Integer, NodeReport> reports = new TreeMap<>();
         for (Instance instance : state.instances()) {
             if (instance.index() != index) {

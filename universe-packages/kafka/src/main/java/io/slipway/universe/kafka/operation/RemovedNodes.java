@@ -48,7 +48,7 @@ public final class RemovedNodes {
         AppState app = discovery
                 .get()
                 .find(node.appId())
-                .orElseThrow(() -> new IllegalStateException("the front door has no app " + node.appId()));
+                .orElseThrow(() -> new IllegalStateException("the cluster has no app " + node.appId()));
         return admin.call(client -> {
             Set<Integer> forgotten = new TreeSet<>();
             for (int id : brokers(

@@ -252,7 +252,7 @@ public final class QuorumStart {
         try {
             return discovery.get().find(node.appId()).orElse(null);
         } catch (ClientException | DiscoveryException e) {
-            progress.println("the front door does not respond, using the addresses of the last start: "
+            progress.println("the API port does not respond, using the addresses of the last start: "
                     + Objects.requireNonNullElse(e.getMessage(), e.toString()));
             return null;
         }

@@ -81,7 +81,7 @@ public final class Discovery {
                 }
                 seen = state.map(AppState::progress).orElse("the app does not exist yet");
             } catch (ClientException e) {
-                seen = "the front door does not respond: " + e.getMessage();
+                seen = "the API port does not respond: " + e.getMessage();
             }
             if (waited.compareTo(timeout) >= 0) {
                 throw new DiscoveryException("gave up waiting for " + condition + " of " + appId + " after "

@@ -19,7 +19,7 @@ public final class TaskConnection {
         String url = environment.getOrDefault("SLIPWAY_URL", "");
         if (url.isBlank()) {
             throw new DiscoveryException("SLIPWAY_URL is not set: run this program as a task of Slipway, or set the"
-                    + " variable to the address of a front door, such as http://127.0.0.1:7070");
+                    + " variable to the address of an API port, such as http://127.0.0.1:7070");
         }
         try {
             HttpTransport network = new NetworkTransport(URI.create(url));

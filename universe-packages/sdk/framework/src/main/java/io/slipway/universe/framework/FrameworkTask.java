@@ -53,7 +53,7 @@ public record FrameworkTask(
         boolean isUrl = frontDoor.matches("https?://[^/\\s]+/?");
         problems.check(
                 isUrl,
-                "SLIPWAY_URL is '" + frontDoor + "', expected the address of a front door such as"
+                "SLIPWAY_URL is '" + frontDoor + "', expected the address of an API port such as"
                         + " http://127.0.0.1:7070; tasks of Slipway have this variable");
         String port = environment.text("PORT_API", "");
         boolean isPort = port.matches("[0-9]{1,5}") && Integer.parseInt(port) <= 65_535;

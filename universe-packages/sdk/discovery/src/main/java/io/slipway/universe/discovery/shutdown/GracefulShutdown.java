@@ -137,7 +137,7 @@ public final class GracefulShutdown {
                 why = String.valueOf(e.getMessage());
             }
         } while (attempts.again());
-        log.println("cannot find out from the front door whether the app was scaled in (" + why + "): stopping as"
+        log.println("cannot find out from the API port whether the app was scaled in (" + why + "): stopping as"
                 + " for a restart");
         return false;
     }

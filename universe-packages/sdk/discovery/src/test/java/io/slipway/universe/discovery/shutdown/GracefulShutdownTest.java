@@ -110,7 +110,7 @@ class GracefulShutdownTest {
                         new PrintStream(output))
                 .run();
         assertThat(output.toString())
-                .contains("cannot find out from the front door")
+                .contains("cannot find out from the API port")
                 .contains("as for a restart");
     }
 }
