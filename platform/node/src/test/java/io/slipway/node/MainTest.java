@@ -44,7 +44,9 @@ class MainTest {
         assertThat(Cli.run(context, new String[] {"help", "all"}, () -> Commands.all(Map.of())))
                 .isZero();
         assertThat(daily(first)).hasSize(12).isEqualTo(daily(out.toString()));
-        assertThat(CommandTree.commandLine(context, Commands.all(Map.of())).getSubcommands().keySet())
+        assertThat(CommandTree.commandLine(context, Commands.all(Map.of()))
+                        .getSubcommands()
+                        .keySet())
                 .allSatisfy(name -> assertThat(out.toString()).contains("\n  " + name + " "));
     }
 

@@ -135,7 +135,9 @@ final class MasterRestarts {
                 "the other masters to have a majority without " + master.address() + ", which was not changed",
                 () -> {
                     List<Master> members = members();
-                    return members.isEmpty() && setting.clock().nanoTime() - begin > electionLimit().toNanos()
+                    return members.isEmpty()
+                                    && setting.clock().nanoTime() - begin
+                                            > electionLimit().toNanos()
                             ? Optional.empty()
                             : needed(members, master.memberId());
                 });

@@ -13,8 +13,7 @@ final class Headings {
             new Group("Daily work", "up deploy apply validate status health app job release secret package open"),
             new Group("Finding a cause", "events history top capacity port-forward diagnose"),
             new Group(
-                    "More for apps",
-                    "pod group deployment volume import export folder preview image network vip edge"),
+                    "More for apps", "pod group deployment volume import export folder preview image network vip edge"),
             new Group("Data and builds", "service pipeline spark ci"),
             new Group("Starting a cluster", "demo install master agent config restore bundle"),
             new Group("Running a cluster", "node backup alert team quota policy auth audit"),

@@ -47,7 +47,8 @@ public record ReleaseResult(
      */
     public record DeployedJob(String id, List<String> differences, Optional<String> nextRunAt) {
         private List<String> lines() {
-            List<String> lines = new ArrayList<>(differences.stream().map(EscapedText::line).toList());
+            List<String> lines =
+                    new ArrayList<>(differences.stream().map(EscapedText::line).toList());
             lines.add(differences.isEmpty() ? "The job " + id + " is unchanged." : "Deployed the job " + id + ".");
             lines.add("  next run   " + nextRunAt.orElse("not scheduled"));
             lines.add("  run now    slipway job run " + id);

@@ -82,7 +82,8 @@ public final class LeaderForwarder implements HttpHandler {
             EventLoop loop,
             Function<URI, HttpTransport> network,
             String self,
-            Ids ids, Duration electionTimeout) {
+            Ids ids,
+            Duration electionTimeout) {
         this.paths = paths;
         this.leadership = leadership;
         this.local = local;

@@ -52,12 +52,7 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
     private static final String BALANCER = PREFIX + "/balancer";
 
     private static final Routes<TrafficApi> ROUTES = Routes.of(
-            Route.of(
-                            "reportNodeTraffic",
-                            "POST",
-                            NODE,
-                            Need.NODE,
-                            "Takes the report of an API port or of virtual IPs.")
+            Route.of("reportNodeTraffic", "POST", NODE, Need.NODE, "Takes the report of an API port or of virtual IPs.")
                     .by((api, request, path) -> api.receive(request, TrafficApi::kind)),
             Route.of("reportTraffic", "POST", BALANCER, Need.BALANCER, "Takes the report of a load balancer.")
                     .reads(Balancers.Report.class)

@@ -24,7 +24,8 @@ import java.util.Set;
  * @param cluster the id of the cluster
  * @param electionTimeout how long this master waits for a silent leader at least
  */
-public record MembershipSettings(String self, List<Member> members, boolean joining, String cluster, Duration electionTimeout) {
+public record MembershipSettings(
+        String self, List<Member> members, boolean joining, String cluster, Duration electionTimeout) {
     /** A file in a home with a restored backup: its master started alone, whatever {@code members} says. */
     public static final String RESTORED = "restored";
 
@@ -35,7 +36,8 @@ public record MembershipSettings(String self, List<Member> members, boolean join
 
     /** A single master that no other can join. */
     public static MembershipSettings single() {
-        return new MembershipSettings("1", List.of(), false, RaftLogConfig.DEFAULT_CLUSTER, RaftLogConfig.ELECTION_TIMEOUT);
+        return new MembershipSettings(
+                "1", List.of(), false, RaftLogConfig.DEFAULT_CLUSTER, RaftLogConfig.ELECTION_TIMEOUT);
     }
 
     /** Reads them and adds everything that is wrong to {@code problems}. */

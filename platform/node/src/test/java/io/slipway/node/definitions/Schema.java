@@ -96,7 +96,8 @@ final class Schema {
         List<Field> fields = struct.fields().values().stream()
                 .filter(field -> !struct.name().equals("ReleaseJob") || field.use() != Field.Use.SHORT)
                 .toList();
-        boolean top = struct.equals(Declarations.SHAPE) || struct.equals(SHORT_JOB)
+        boolean top = struct.equals(Declarations.SHAPE)
+                || struct.equals(SHORT_JOB)
                 || Stream.of(Kind.values()).anyMatch(kind -> kind.shape().equals(struct));
         String head = type("object")
                 .with("additionalProperties", false)

@@ -59,15 +59,19 @@ class DeployedJobsTest {
     void theShortFormStandsForTheLongOne() throws IOException {
         Path brief = file("id: /same/a; cmd: run; mem: 1Gi; env: {A: 1.10}; volumes: ['data:data:ro']; constraints:"
                 + " [[rack, IS, a]]; fetch: [{uri: 'http://a.test/a'}]; schedule: {cron: '@daily', timezone: CET}");
-        Path whole = file("id: same.b; run: {cmd: run, mem: 1024, env: {A: '1.10'}, volumes: ['data:data:ro'], placement:"
-                + " {constraints: [{attribute: rack, operator: IS, value: a}]}, artifacts: [{uri: 'http://a.test/a'}]}"
-                + "; schedules: [{id: default, cron: '@daily', timezone: CET}]");
+        Path whole =
+                file("id: same.b; run: {cmd: run, mem: 1024, env: {A: '1.10'}, volumes: ['data:data:ro'], placement:"
+                        + " {constraints: [{attribute: rack, operator: IS, value: a}]}, artifacts: [{uri: 'http://a.test/a'}]}"
+                        + "; schedules: [{id: default, cron: '@daily', timezone: CET}]");
 
         assertThat(run(0, "deploy -f " + brief)).contains("Deployed the job /same/a.");
         run(0, "deploy -f " + whole);
 
-        assertThat(jobs.get("same.a").json().get("run")).isEqualTo(jobs.get("same.b").json().get("run"));
-        assertThat(jobs.get("same.a").schedules()).hasSize(1).isEqualTo(jobs.get("same.b").schedules());
+        assertThat(jobs.get("same.a").json().get("run"))
+                .isEqualTo(jobs.get("same.b").json().get("run"));
+        assertThat(jobs.get("same.a").schedules())
+                .hasSize(1)
+                .isEqualTo(jobs.get("same.b").schedules());
     }
 
     @Test
@@ -80,7 +84,9 @@ class DeployedJobsTest {
         assertThat(jobs.find("shop.report")).isEmpty();
         run(0, "deploy" + first);
         assertThat(run(0, "deploy" + first)).contains("is unchanged");
-        assertThat(run(0, "deploy --dry-run" + second)).contains("mem: 32 -> 64", "env.KEY").doesNotContain("sesame");
+        assertThat(run(0, "deploy --dry-run" + second))
+                .contains("mem: 32 -> 64", "env.KEY")
+                .doesNotContain("sesame");
         Json result = Json.parse(run(0, "deploy --json" + second));
 
         assertThat(result.get("outcome").text()).contains("live");
@@ -94,7 +100,8 @@ class DeployedJobsTest {
         run(0, "deploy -f " + file("id: /paused; " + NIGHTLY));
         run(0, "job disable /paused");
 
-        assertThat(run(0, "deploy -f " + file("id: /paused; mem: 64; " + NIGHTLY))).contains("not scheduled");
+        assertThat(run(0, "deploy -f " + file("id: /paused; mem: 64; " + NIGHTLY)))
+                .contains("not scheduled");
         assertThat(run(0, "deploy -f " + file("id: /paused; cmd: run; schedule: {cron: 30 2 * * *, enabled: true}")))
                 .contains("enabled: false -> true", "T02:30");
     }
@@ -104,7 +111,8 @@ class DeployedJobsTest {
         Path load = file("id: /etl/load; " + NIGHTLY);
         Path files = load.getParent();
         Files.writeString(files.resolve("folder.yaml"), "folder: {name: etl, path: /etl}");
-        Files.writeString(files.resolve("a.yaml"), "{id: /etl/sum, cmd: sum, schedule: none, dependencies: [/etl/load]}");
+        Files.writeString(
+                files.resolve("a.yaml"), "{id: /etl/sum, cmd: sum, schedule: none, dependencies: [/etl/load]}");
 
         run(0, "validate --strict " + files);
         run(0, "job add " + load);

@@ -166,8 +166,12 @@ class RoleTest {
         Values values = flags(
                 Role.MASTER, Map.of("join-token", TOKEN, "members", "1@127.0.0.4:7071", "election-timeout", "5s"));
 
-        assertThat(MasterSettings.of(values).membership().log(folder).electionTimeout()).hasSeconds(5);
-        assertThat(Role.MASTER.refusal("election-timeout", "1499ms")).get().asString().contains("1500ms to 10s");
+        assertThat(MasterSettings.of(values).membership().log(folder).electionTimeout())
+                .hasSeconds(5);
+        assertThat(Role.MASTER.refusal("election-timeout", "1499ms"))
+                .get()
+                .asString()
+                .contains("1500ms to 10s");
     }
 
     @Test

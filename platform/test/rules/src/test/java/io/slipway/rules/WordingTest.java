@@ -34,8 +34,8 @@ class WordingTest {
     private static final String OF_LOGS = "FailureReason LaterBuild ServiceProgress";
 
     /** What the guides call otherwise, and advice to put something on the cluster without deploy or apply. */
-    private static final Pattern NOT_OF_THE_GUIDES = Pattern.compile("(?i)front door|\\bno healthChecks"
-            + "|'slipway (app|pod|group|job) add\\b|slipway deploy [A-Z]{4}\\b");
+    private static final Pattern NOT_OF_THE_GUIDES = Pattern.compile(
+            "(?i)front door|\\bno healthChecks" + "|'slipway (app|pod|group|job) add\\b|slipway deploy [A-Z]{4}\\b");
 
     @Test
     void messagesUseTheWordsOfTheGuides() throws IOException {
@@ -46,12 +46,17 @@ class WordingTest {
                     String texts = Files.readString(file)
                             .replaceAll("(?m)^\\s*(/?\\*|#).*|(^|\\s)// .*", "")
                             .replaceAll("\"\\s*\\+ \"", "");
-                    NOT_OF_THE_GUIDES.matcher(texts).results().forEach(found -> others.add(file.getFileName() + ": " + found.group()));
+                    NOT_OF_THE_GUIDES
+                            .matcher(texts)
+                            .results()
+                            .forEach(found -> others.add(file.getFileName() + ": " + found.group()));
                 }
             }
         }
 
-        assertThat(others).as("say API port, health, and 'slipway deploy -f FILE'").isSubsetOf("OneShots.java: 'slipway job add");
+        assertThat(others)
+                .as("say API port, health, and 'slipway deploy -f FILE'")
+                .isSubsetOf("OneShots.java: 'slipway job add");
     }
 
     /** Only the number of such lines does not depend on the terminal. */

@@ -62,7 +62,8 @@ public final class SubmissionCheck {
         }
         Definition sent =
                 withoutRelease(file, checked(new Definition(file.json().with("id", id), file.places()), kind));
-        return new Definition(kind == Kind.JOB ? sent.json() : sent.json().with("id", given), sent.places(), sent.names());
+        return new Definition(
+                kind == Kind.JOB ? sent.json() : sent.json().with("id", given), sent.places(), sent.names());
     }
 
     /** In an update of single fields, {@code image} would replace the container, and {@code hosts} all labels. */
@@ -100,8 +101,9 @@ public final class SubmissionCheck {
     /** The failure for a file with these errors. */
     public static DeployException refusal(List<Finding> errors) {
         String heading = "the definition has " + Format.count(errors.size(), "error") + ", and nothing was changed:";
-        return DeployException.invalid(
-                        errors.stream().map(error -> "\n  " + error.placed()).collect(Collectors.joining("", heading, "")))
+        return DeployException.invalid(errors.stream()
+                        .map(error -> "\n  " + error.placed())
+                        .collect(Collectors.joining("", heading, "")))
                 .with(errors);
     }
 

@@ -24,7 +24,8 @@ public enum Kind {
                 .anyMatch(list -> definition.get(list).isArray())) {
             return GROUP;
         }
-        if (definition.fields().containsKey("schedule") || definition.get("schedules").isArray()) {
+        if (definition.fields().containsKey("schedule")
+                || definition.get("schedules").isArray()) {
             return JOB;
         }
         if (Stream.of("cmd", "args", "container")

@@ -69,7 +69,8 @@ record ShortJob(Draft draft) {
             if (!draft.get(at("dependencies")).items().isEmpty()) {
                 draft.refuse(origin, "a job with dependencies runs after them; write 'schedule: none'");
             }
-            draft.append(at("schedules"), given.isObject() ? given : Json.object().with("cron", given), origin);
+            draft.append(
+                    at("schedules"), given.isObject() ? given : Json.object().with("cron", given), origin);
             draft.suggest(at("schedules", 0, "id"), Json.of("default"), origin);
         }
     }

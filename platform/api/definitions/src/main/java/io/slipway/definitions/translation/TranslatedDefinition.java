@@ -23,7 +23,8 @@ public record TranslatedDefinition(
     public static TranslatedDefinition of(Json written, Kind kind) {
         List<Fault> faults = new ArrayList<>();
         boolean isShortJob = ShortJob.isForm(written, kind);
-        Draft draft = new Draft(new FieldCheck(faults).check(written, isShortJob ? ShortJob.SHAPE : kind.shape()), faults);
+        Draft draft =
+                new Draft(new FieldCheck(faults).check(written, isShortJob ? ShortJob.SHAPE : kind.shape()), faults);
         FieldPath policy = FieldPath.ROOT.below(RELEASE);
         Json release = kind != Kind.JOB && draft.get(policy).isObject() ? draft.take(policy) : Json.MISSING;
         for (Member member : Member.of(written, kind)) {

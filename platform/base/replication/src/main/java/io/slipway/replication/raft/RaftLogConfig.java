@@ -126,7 +126,8 @@ public record RaftLogConfig(
                 snapshotAfterBytes,
                 startTimeout,
                 Optional.empty(),
-                LogCipher.NONE, ELECTION_TIMEOUT);
+                LogCipher.NONE,
+                ELECTION_TIMEOUT);
     }
 
     /** A single member without a port, with the defaults. */
@@ -146,23 +147,35 @@ public record RaftLogConfig(
 
     /** A copy with another snapshot size. */
     public RaftLogConfig withSnapshotAfterBytes(long bytes) {
-        return new RaftLogConfig(folder, cluster, self, members, joining, bytes, startTimeout, tls, cipher, electionTimeout);
+        return new RaftLogConfig(
+                folder, cluster, self, members, joining, bytes, startTimeout, tls, cipher, electionTimeout);
     }
 
     /** A copy with or without TLS. */
     public RaftLogConfig withTls(Optional<LogTls> spoken) {
         return new RaftLogConfig(
-                folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, spoken, cipher, electionTimeout);
+                folder,
+                cluster,
+                self,
+                members,
+                joining,
+                snapshotAfterBytes,
+                startTimeout,
+                spoken,
+                cipher,
+                electionTimeout);
     }
 
     /** A copy with keys. */
     public RaftLogConfig withCipher(LogCipher keys) {
-        return new RaftLogConfig(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, tls, keys, electionTimeout);
+        return new RaftLogConfig(
+                folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, tls, keys, electionTimeout);
     }
 
     /** A copy with another election time-out. */
     public RaftLogConfig withElectionTimeout(Duration time) {
-        return new RaftLogConfig(folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, tls, cipher, time);
+        return new RaftLogConfig(
+                folder, cluster, self, members, joining, snapshotAfterBytes, startTimeout, tls, cipher, time);
     }
 
     /** This member itself. */

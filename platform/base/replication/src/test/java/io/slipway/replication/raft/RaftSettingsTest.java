@@ -28,7 +28,8 @@ class RaftSettingsTest {
                 new RaftLogConfig.Member("1", "localhost", 1),
                 new RaftLogConfig.Member("2", "localhost", 2),
                 new RaftLogConfig.Member("3", "localhost", 3));
-        return RaftSettings.of(RaftLogConfig.founding(folder, "test", "1", members).withElectionTimeout(timeout), folder);
+        return RaftSettings.of(
+                RaftLogConfig.founding(folder, "test", "1", members).withElectionTimeout(timeout), folder);
     }
 
     private static Duration ms(TimeDuration duration) {

@@ -55,7 +55,8 @@ public final class AppReport {
                         .map(level -> ", priority " + level)
                         .orElse(""));
         if (!app.tasks().isEmpty()) {
-            lines.addAll(indented(tasks(app.tasks(), new PortNames(client, List.of(app)), now).lines(width - 2)));
+            lines.addAll(indented(
+                    tasks(app.tasks(), new PortNames(client, List.of(app)), now).lines(width - 2)));
         }
         lines.addAll(obstacles.waiting(app.id()));
         lines.addAll(app.behind());

@@ -40,7 +40,8 @@ final class Deployments {
     /** Not one that is rolling the release back: cancelling that would bring the failed version again. */
     private static Deployment of(Release release, List<Deployment> running) {
         return running.stream()
-                .filter(deployment -> deployment.id().equals(release.deployments().getLast()))
+                .filter(deployment ->
+                        deployment.id().equals(release.deployments().getLast()))
                 .filter(_ -> !release.state().equals(Release.ROLLING_BACK))
                 .findFirst()
                 .orElseThrow(() -> new CommandException("release " + release.id() + " is " + release.state()

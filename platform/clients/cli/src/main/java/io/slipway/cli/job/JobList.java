@@ -29,7 +29,8 @@ final class JobList extends ApiCommand {
             return;
         }
         if (jobs.isEmpty()) {
-            terminal().line("There are no jobs. Create one with 'slipway deploy -f FILE', from a file with a schedule.");
+            terminal()
+                    .line("There are no jobs. Create one with 'slipway deploy -f FILE', from a file with a schedule.");
             return;
         }
         Table table = new Table("JOB", "RUNNING", "NEXT RUN", "LAST SUCCESS", "LAST FAILURE");

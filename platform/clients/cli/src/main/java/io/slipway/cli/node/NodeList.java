@@ -37,7 +37,8 @@ final class NodeList extends ApiCommand {
         }
         Map<String, String> states = client().overview().nodeStates();
         // Cells have spaces, so scripts find the id as the last field.
-        Table table = new Table("NODE", "STATE", "CPUS", "MEM", "DISK", "ATTRIBUTES", "VERSION", "ID").optional("ATTRIBUTES", "ID");
+        Table table = new Table("NODE", "STATE", "CPUS", "MEM", "DISK", "ATTRIBUTES", "VERSION", "ID")
+                .optional("ATTRIBUTES", "ID");
         for (Node node : nodes) {
             table.row(
                     node.hostname(),

@@ -83,12 +83,14 @@ public final class Table {
     }
 
     private void write(int width, boolean colours, Consumer<String> ofRows, Consumer<String> others) {
-        List<Column> columns = new ArrayList<>(IntStream.range(0, rows.getFirst().cells.size())
-                .mapToObj(Column::new)
-                .toList());
+        List<Column> columns =
+                new ArrayList<>(IntStream.range(0, rows.getFirst().cells.size())
+                        .mapToObj(Column::new)
+                        .toList());
         List<String> omitted = new ArrayList<>();
         for (String heading : optional) {
-            if (total(columns) > width && columns.removeIf(column -> column.heading().equals(heading))) {
+            if (total(columns) > width
+                    && columns.removeIf(column -> column.heading().equals(heading))) {
                 omitted.add(heading);
             }
         }
@@ -167,7 +169,10 @@ public final class Table {
         }
 
         int longestWord() {
-            return texts().flatMap(BREAK::splitAsStream).mapToInt(String::length).max().orElse(0);
+            return texts().flatMap(BREAK::splitAsStream)
+                    .mapToInt(String::length)
+                    .max()
+                    .orElse(0);
         }
 
         private Stream<String> texts() {

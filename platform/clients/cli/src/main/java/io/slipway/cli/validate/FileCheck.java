@@ -184,7 +184,8 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
 
     /** A job in the long form may be meant for {@code job add}, which replaces no variables. */
     private static boolean takesVariables(SourceText text, Definition definition) {
-        return !definition.json().get("run").isObject() || isOfFolder(Path.of(text.name()).toAbsolutePath());
+        return !definition.json().get("run").isObject()
+                || isOfFolder(Path.of(text.name()).toAbsolutePath());
     }
 
     /** A variable without a value stays as it is written. */

@@ -36,9 +36,11 @@ class TableTest {
         Random random = new Random(width);
         for (int round = 0; round < 200; round++) {
             String[] cells = new String[1 + random.nextInt(8)];
-            Arrays.setAll(cells, _ -> random.ints(random.nextInt(1, 6), 1, 70)
-                    .mapToObj("x"::repeat)
-                    .collect(Collectors.joining(random.nextBoolean() ? " " : ",")));
+            Arrays.setAll(
+                    cells,
+                    _ -> random.ints(random.nextInt(1, 6), 1, 70)
+                            .mapToObj("x"::repeat)
+                            .collect(Collectors.joining(random.nextBoolean() ? " " : ",")));
 
             List<String> lines = new Table(cells).lines(width);
 
@@ -52,7 +54,10 @@ class TableTest {
     void anIdStaysWholeWhileOtherCellsCanWrap() {
         String id = "i".repeat(70);
 
-        assertThat(new Table("APPS", "ID").row("/shop/cart,".repeat(9), id).lines(120).get(1))
+        assertThat(new Table("APPS", "ID")
+                        .row("/shop/cart,".repeat(9), id)
+                        .lines(120)
+                        .get(1))
                 .isEqualTo("/shop/cart,".repeat(4) + " ".repeat(6) + id);
     }
 
@@ -63,7 +68,8 @@ class TableTest {
                 .row("a", "x=y ".repeat(60), "S0");
 
         assertThat(table.lines(120))
-                .containsExactly("NODE  ID", "a     S0", "Left out to fit: ATTRIBUTES. A pipe and --json get everything.");
+                .containsExactly(
+                        "NODE  ID", "a     S0", "Left out to fit: ATTRIBUTES. A pipe and --json get everything.");
         assertThat(table.lines(300)).hasSize(2).last().asString().contains("x=y");
     }
 

@@ -75,7 +75,8 @@ public final class JobRelease {
         List<String> changes = present.isEmpty()
                 ? List.of(path + " is new")
                 : Difference.between(compared(before), compared(MasterRules.storedJob(keepingPauses(before)))).stream()
-                        .map(one -> path + ": " + one.shown(false).inWords(false).replaceFirst("^run\\.", ""))
+                        .map(one ->
+                                path + ": " + one.shown(false).inWords(false).replaceFirst("^run\\.", ""))
                         .toList();
         if (releaser.terms().dryRun() || changes.isEmpty()) {
             jobs.check(id, keepingPauses(before));
@@ -100,8 +101,11 @@ public final class JobRelease {
         boolean dryRun = releaser.terms().dryRun();
         List<Finding> errors = Stream.concat(
                         new DefinitionCheck(written)
-                                .run(dryRun ? Optional.of(new ClusterCheck(releaser.client())) : Optional.empty())
-                                .stream(),
+                                        .run(
+                                                dryRun
+                                                        ? Optional.of(new ClusterCheck(releaser.client()))
+                                                        : Optional.empty())
+                                        .stream(),
                         file.json().get("dependencies").items().stream()
                                 .map(other -> other.get("id").text(""))
                                 .filter(other -> dryRun && jobs.find(other).isEmpty())
@@ -133,7 +137,8 @@ public final class JobRelease {
                 .with(
                         "schedules",
                         Json.array(file.json().get("schedules").items().stream()
-                                .map(one -> paused.contains(one.get("id")) && one.get("enabled").flag().isEmpty()
+                                .map(one -> paused.contains(one.get("id"))
+                                                && one.get("enabled").flag().isEmpty()
                                         ? one.with("enabled", false)
                                         : one)
                                 .toList()));

@@ -70,8 +70,7 @@ class ClusterReleaseTest {
         state = "live";
         assertThat(interrupted(true)).isEqualTo("release r-1 is live");
         state = "rolling-back";
-        assertThat(interrupted(true))
-                .isEqualTo("release r-1 is being rolled back in the cluster");
+        assertThat(interrupted(true)).isEqualTo("release r-1 is being rolled back in the cluster");
         state = "rolled-back";
         assertThat(interrupted(true)).isEqualTo("release r-1 has been rolled back");
         state = "failed";
