@@ -57,10 +57,10 @@ class DeployedJobsTest {
 
     @Test
     void theShortFormStandsForTheLongOne() throws IOException {
-        Path brief = file("id: /same/a; cmd: run; mem: 1Gi; env: {A: 1.10}; volumes: ['data:data:ro']; constraints:"
+        Path brief = file("id: /same/a; cmd: run; mem: 1Gi; env: {A: 1.10}; volumes: ['data:data:shared']; constraints:"
                 + " [[rack, IS, a]]; fetch: [{uri: 'http://a.test/a'}]; schedule: {cron: '@daily', timezone: CET}");
         Path whole =
-                file("id: same.b; run: {cmd: run, mem: 1024, env: {A: '1.10'}, volumes: ['data:data:ro'], placement:"
+                file("id: same.b; run: {cmd: run, mem: 1024, env: {A: '1.10'}, volumes: ['data:data:shared'], placement:"
                         + " {constraints: [{attribute: rack, operator: IS, value: a}]}, artifacts: [{uri: 'http://a.test/a'}]}"
                         + "; schedules: [{id: default, cron: '@daily', timezone: CET}]");
 

@@ -104,9 +104,9 @@ final class RaftSettings {
     }
 
     /**
-     * A follower sleeps for one to two time-outs, then checks whether it had contact with the leader meanwhile; if so, it
-     * sleeps again. So it misses the leader after the rest of one interval and a whole one. Directly after its start it
-     * has no leader to wait for, and sleeps less.
+     * A follower sleeps for one to two time-outs, then checks whether it had contact with the leader meanwhile; if so,
+     * it sleeps again. So it misses the leader after the rest of one interval and a whole one. Directly after its start
+     * it has no leader to wait for, and sleeps less.
      *
      * <p>Two time-outs are also how long a call may take, how long a leader continues without contact with a majority,
      * and how long it then is not a candidate.

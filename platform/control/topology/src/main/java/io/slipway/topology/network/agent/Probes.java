@@ -30,8 +30,8 @@ final class Probes {
         return Optional.of(
                 arrives(place, 1)
                         ? "packets of " + settings.mtu() + " bytes do not reach " + peer.host()
-                                + ", but small ones do; lower network-mtu in cluster.yaml, or without the installer with"
-                                + " 'slipway network on --mtu'"
+                                + ", but small ones do; lower network-mtu in cluster.yaml, or without the installer"
+                                + " with 'slipway network on --mtu'"
                         : "the tunnel to " + peer.host() + " carries no packets; open UDP port " + Devices.VXLAN_PORT
                                 + (settings.wireguard() ? " and " + Devices.WIREGUARD_PORT : "")
                                 + " between the agents");
