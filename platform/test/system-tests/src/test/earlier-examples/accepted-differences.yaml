@@ -50,3 +50,15 @@
   examples: '^slipway master list'
   facts: ['^[-+] out: MASTER ROLE ']
   changelog: The column `FRONT DOOR` of `master list` is `API PORT`
+- cli: [new]
+  examples: '^slipway config check'
+  facts: ['^\+ out: election-timeout ']
+  changelog: The setting `election-timeout`
+- cli: [new]
+  examples: '^slipway release show'
+  facts: ['^- out: deployments ID']
+  changelog: A rollout has one id
+- cli: [new]
+  examples: '^slipway (app|pod|job) '
+  facts: ['^[-+] (out|err): .*There are no (apps|pods|jobs)[.;] [Cc]reate one with']
+  changelog: Messages advise `slipway deploy -f`
