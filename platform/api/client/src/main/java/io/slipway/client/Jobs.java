@@ -67,7 +67,12 @@ public final class Jobs {
 
     /** Returns normally if permissions and policies allow a definition. Changes nothing. */
     public void check(String id, Json definition) {
-        Json unused = api.send("POST", SCHEDULED + "/" + Paths.segment(id) + "/check", definition);
+        Job unused = preview(id, definition);
+    }
+
+    /** The same, and returns the job as it would be stored, with its schedules. */
+    public Job preview(String id, Json definition) {
+        return new Job(api.send("POST", SCHEDULED + "/" + Paths.segment(id) + "/check", definition));
     }
 
     /** @param stopRuns whether to stop active runs; otherwise they prevent the removal */

@@ -59,8 +59,8 @@ class DeployedJobsTest {
     void theShortFormStandsForTheLongOne() throws IOException {
         Path brief = file("id: /same/a; cmd: run; mem: 1Gi; env: {A: 1.10}; volumes: ['data:data:shared']; constraints:"
                 + " [[rack, IS, a]]; fetch: [{uri: 'http://a.test/a'}]; schedule: {cron: '@daily', timezone: CET}");
-        Path whole =
-                file("id: same.b; run: {cmd: run, mem: 1024, env: {A: '1.10'}, volumes: ['data:data:shared'], placement:"
+        Path whole = file(
+                "id: same.b; run: {cmd: run, mem: 1024, env: {A: '1.10'}, volumes: ['data:data:shared'], placement:"
                         + " {constraints: [{attribute: rack, operator: IS, value: a}]}, artifacts: [{uri: 'http://a.test/a'}]}"
                         + "; schedules: [{id: default, cron: '@daily', timezone: CET}]");
 
@@ -84,6 +84,7 @@ class DeployedJobsTest {
         assertThat(jobs.find("shop.report")).isEmpty();
         run(0, "deploy" + first);
         assertThat(run(0, "deploy" + first)).contains("is unchanged");
+        assertThat(run(0, "deploy --dry-run" + first)).contains("/shop/report: no changes");
         assertThat(run(0, "deploy --dry-run" + second))
                 .contains("mem: 32 -> 64", "env.KEY")
                 .doesNotContain("sesame");
@@ -139,6 +140,7 @@ class DeployedJobsTest {
             id: /bad/a; cmd: run; schedule: none; env: {A: {fromSecret: no/a}} | 4: /env/A/fromSecret:
             id: /bad/a; cmd: run; schedule: none; dependencies: [/no/job]      | no.job
             id: /bad/a; cmd: run; schedule: '@daily'; dependencies: [/a]       | write 'schedule: none'
+            cmd: run; schedule: none                                           | the job has no 'id'
             id: /bad/v1.2; cmd: run; schedule: none                            | 1: /id: '/bad/v1.2' has a dot
             id: /bad//a; cmd: run; schedule: none                              | 1: /id: '/bad//a' has an empty part
             """)

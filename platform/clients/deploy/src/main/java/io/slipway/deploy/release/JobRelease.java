@@ -5,7 +5,6 @@ import io.slipway.client.Job;
 import io.slipway.client.Jobs;
 import io.slipway.client.json.Json;
 import io.slipway.definitions.DeployException;
-import io.slipway.definitions.Finding;
 import io.slipway.definitions.comparison.Difference;
 import io.slipway.definitions.file.ClusterCheck;
 import io.slipway.definitions.file.Definition;
@@ -14,8 +13,6 @@ import io.slipway.definitions.translation.TranslatedDefinition;
 import io.slipway.deploy.Event;
 import io.slipway.deploy.ReleasePreview;
 import io.slipway.deploy.ReleaseResult;
-import io.slipway.validation.DefinitionCheck;
-import io.slipway.validation.MasterRules;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -23,11 +20,14 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Creates or replaces the job of one file, or shows what that would change. Active runs continue. Used once. */
+/**
+ * Creates or replaces the job of one file, or shows what that would change. Active runs continue. The masters
+ * check it: the class path of {@code slipway deploy} lacks their rules. Used once.
+ */
 public final class JobRelease {
     private final Releaser releaser;
     private final Jobs jobs;
-    private final Definition written;
+    private final TranslatedDefinition translated;
     private final Definition file;
     private final String id;
     private final String path;
@@ -35,7 +35,7 @@ public final class JobRelease {
     JobRelease(Releaser releaser, Definition written, TranslatedDefinition translated) {
         this.releaser = releaser;
         this.jobs = releaser.client().jobs();
-        this.written = written;
+        this.translated = translated;
         this.file = written.as(translated);
         this.id = file.json().get("id").text("");
         this.path = "/" + id.replace('.', '/');
@@ -50,6 +50,9 @@ public final class JobRelease {
     }
 
     Event.Result run() {
+        if (id.isEmpty()) {
+            throw DeployException.invalid("the job has no 'id'; expected a path such as /shop/report.");
+        }
         try {
             Event.Result result = releaser.patiently(this::attempt);
             releaser.caller().report(result);
@@ -66,82 +69,76 @@ public final class JobRelease {
 
     /** It begins with what the cluster has, so it can be repeated after a lost response. */
     private Event.Result attempt() {
-        check();
-        Optional<Job> present = jobs.find(id);
-        Json before = present.map(Job::json).orElse(Json.MISSING);
+        Json before = jobs.find(id).map(Job::json).orElse(Json.MISSING);
         if (!before.at("labels", "SLIPWAY_RELEASE_JOB").isMissing()) {
             throw DeployException.invalid("the job " + path + " is part of the releases of an app; choose another id.");
         }
-        List<String> changes = present.isEmpty()
-                ? List.of(path + " is new")
-                : Difference.between(compared(before), compared(MasterRules.storedJob(keepingPauses(before)))).stream()
-                        .map(one ->
-                                path + ": " + one.shown(false).inWords(false).replaceFirst("^run\\.", ""))
-                        .toList();
-        if (releaser.terms().dryRun() || changes.isEmpty()) {
-            jobs.check(id, keepingPauses(before));
+        if (releaser.client().apps().find(path).isPresent()) {
+            String warning = "the app " + path + " keeps running; 'slipway app remove " + path + "' removes it";
+            releaser.terms().warn(List.of(warning), releaser.warnings());
         }
         if (releaser.terms().dryRun()) {
-            List<String> lines = changes.isEmpty() ? List.of(path + ": no changes") : changes;
-            return new ReleasePreview(
-                    List.of(path), List.of(), lines, List.of(), List.of(), Optional.empty(), List.of());
+            return preview(before);
         }
-        Job job = present.isEmpty()
-                ? jobs.create(file.json())
-                : changes.isEmpty() ? present.get() : jobs.edit(id, read -> keepingPauses(read.json()));
+        Job job = before.isMissing() ? jobs.create(file.json()) : jobs.edit(id, read -> keepingPauses(read.json()));
         Optional<String> next = job.schedules().stream()
                 .flatMap(schedule -> schedule.get("nextRunAt").text().stream())
                 .min(Comparator.naturalOrder());
-        ReleaseResult.DeployedJob deployed = new ReleaseResult.DeployedJob(path, changes, next);
+        ReleaseResult.DeployedJob deployed = new ReleaseResult.DeployedJob(path, changes(before, job.json()), next);
         return new ReleaseResult("", Optional.empty(), Duration.ZERO, List.of(), "", List.of(), Optional.of(deployed));
     }
 
-    /** Only a real change lets the masters look for secrets and dependencies, so a dry run does that itself. */
-    private void check() {
-        boolean dryRun = releaser.terms().dryRun();
-        List<Finding> errors = Stream.concat(
-                        new DefinitionCheck(written)
-                                        .run(
-                                                dryRun
-                                                        ? Optional.of(new ClusterCheck(releaser.client()))
-                                                        : Optional.empty())
-                                        .stream(),
+    private ReleasePreview preview(Json before) {
+        List<String> changes =
+                changes(before, jobs.preview(id, keepingPauses(before)).json());
+        requireSecretsAndDependencies();
+        List<String> lines = changes.isEmpty() ? List.of(path + ": no changes") : changes;
+        return new ReleasePreview(List.of(path), List.of(), lines, List.of(), List.of(), Optional.empty(), List.of());
+    }
+
+    /** The masters only look for them in a real change. */
+    private void requireSecretsAndDependencies() {
+        List<ClientException.Detail> missing = Stream.concat(
+                        new ClusterCheck(releaser.client())
+                                .faults(translated).stream()
+                                        .map(fault -> new ClientException.Detail(
+                                                fault.path().toString(), List.of(fault.text()))),
                         file.json().get("dependencies").items().stream()
                                 .map(other -> other.get("id").text(""))
-                                .filter(other -> dryRun && jobs.find(other).isEmpty())
-                                .map(other -> Finding.at(
-                                        file.places().apply("/dependencies"),
-                                        Finding.Code.REFUSED,
-                                        "/dependencies",
-                                        "there is no job '" + other + "'; deploy it first")))
+                                .filter(other -> jobs.find(other).isEmpty())
+                                .map(other -> new ClientException.Detail(
+                                        "/dependencies", List.of("there is no job '" + other + "'; deploy it first"))))
                 .toList();
-        if (!errors.isEmpty()) {
-            throw SubmissionCheck.refusal(errors);
-        }
-        if (releaser.client().apps().find(path).isPresent()) {
-            releaser.terms()
-                    .warn(
-                            List.of("the app " + path + " keeps running beside this job; 'slipway app remove " + path
-                                    + "' removes it"),
-                            releaser.warnings());
+        if (!missing.isEmpty()) {
+            throw SubmissionCheck.refusal(file.findings(missing, UnaryOperator.identity()));
         }
     }
 
+    private List<String> changes(Json before, Json after) {
+        return before.isMissing()
+                ? List.of(path + " is new")
+                : Difference.between(compared(before), compared(after)).stream()
+                        .map(one ->
+                                path + ": " + one.shown(false).inWords(false).replaceFirst("^run\\.", ""))
+                        .toList();
+    }
+
     /** A schedule that was disabled stays so unless the file has {@code enabled}, as a stopped app stays stopped. */
-    private Json keepingPauses(Json present) {
-        List<Json> paused = present.get("schedules").items().stream()
-                .filter(schedule -> !schedule.get("enabled").flag(true))
-                .map(schedule -> schedule.get("id"))
+    private Json keepingPauses(Json before) {
+        List<Json> schedules = file.json().get("schedules").items().stream()
+                .map(one -> one.get("enabled").flag().isEmpty()
+                        ? one.with("enabled", earlier(before, one).get("enabled"))
+                        : one)
                 .toList();
-        return file.json()
-                .with(
-                        "schedules",
-                        Json.array(file.json().get("schedules").items().stream()
-                                .map(one -> paused.contains(one.get("id"))
-                                                && one.get("enabled").flag().isEmpty()
-                                        ? one.with("enabled", false)
-                                        : one)
-                                .toList()));
+        return file.json().with("schedules", Json.array(schedules));
+    }
+
+    /** The schedule of the present job that has the same id; may be missing. */
+    private static Json earlier(Json before, Json schedule) {
+        return before.get("schedules").items().stream()
+                .filter(one -> one.get("id").equals(schedule.get("id")))
+                .findFirst()
+                .orElse(Json.MISSING);
     }
 
     private static Json compared(Json job) {

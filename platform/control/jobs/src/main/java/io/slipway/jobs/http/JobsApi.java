@@ -285,9 +285,9 @@ public final class JobsApi implements HttpHandler {
     private CompletionStage<HttpResponse> checkPolicies(HttpRequest request, String id) {
         return define(200, request, id, (operations, sent) -> {
             JobEntry before = operations.state().jobs().get(id);
-            Job job = sent.job(before, true).job();
-            JobReview.of(request).checkDryRun(before == null ? null : before.job(), job);
-            return JobJson.write(job);
+            JobJson.Read read = sent.job(before, true);
+            JobReview.of(request).checkDryRun(before == null ? null : before.job(), read.job());
+            return JobJson.write(read.job()).set("schedules", Json.array(read.schedules(), JobJson::write));
         });
     }
 
