@@ -93,7 +93,7 @@ public final class LeaderForwarder implements HttpHandler {
         this.client = new ForwardingClient(network, self);
         this.nanos = loop.clock()::nanoTime;
         this.leaderKnownNanos = nanos.getAsLong();
-        EventLoop.Timer unused = loop.every(CHECK_PERIOD, this::checkLeader);
+        EventLoop.Timer _ = loop.every(CHECK_PERIOD, this::checkLeader);
     }
 
     /**
@@ -164,7 +164,7 @@ public final class LeaderForwarder implements HttpHandler {
             return CompletableFuture.completedFuture(ofLeader);
         }
         CompletableFuture<HttpResponse> later = new CompletableFuture<>();
-        EventLoop.Timer unused = loop.schedule(
+        EventLoop.Timer _ = loop.schedule(
                 LOGIN_RETRY_PAUSE,
                 () -> local.handle(request)
                         .<HttpResponse>thenCompose(own -> isError(own)
@@ -275,7 +275,7 @@ public final class LeaderForwarder implements HttpHandler {
             return giveUp(pending, reason);
         }
         CompletableFuture<HttpResponse> later = new CompletableFuture<>();
-        EventLoop.Timer unused = loop.schedule(
+        EventLoop.Timer _ = loop.schedule(
                 RETRY_PAUSE,
                 () -> serve(pending).whenComplete((response, problem) -> complete(later, response, problem)));
         return later;

@@ -163,7 +163,7 @@ public final class Leadership {
         }
         waiting.add(one);
         if (waiting.size() == 1) {
-            EventLoop.Timer unused = loop.schedule(CHECK_PERIOD, this::checkWaiting);
+            EventLoop.Timer _ = loop.schedule(CHECK_PERIOD, this::checkWaiting);
         }
     }
 
@@ -179,7 +179,7 @@ public final class Leadership {
             return done;
         });
         if (!waiting.isEmpty()) {
-            EventLoop.Timer unused = loop.schedule(CHECK_PERIOD, this::checkWaiting);
+            EventLoop.Timer _ = loop.schedule(CHECK_PERIOD, this::checkWaiting);
         }
     }
 
@@ -190,7 +190,7 @@ public final class Leadership {
 
     /** Records that a backup is sent now, if this master leads. Does not wait for that. */
     public void recordBackup() {
-        CompletableFuture<Boolean> unused = shell.submit((state, now) ->
+        CompletableFuture<Boolean> _ = shell.submit((state, now) ->
                 new Decision<>(List.of(new LeaderRecord(self.id, self.url, Optional.of(now))), List.of(), true));
     }
 
@@ -221,7 +221,7 @@ public final class Leadership {
         @Override
         public void leading(MasterAddresses ignored) {
             LeaderRecord record = new LeaderRecord(self.id, self.url);
-            CompletableFuture<Boolean> unused =
+            CompletableFuture<Boolean> _ =
                     shell.submitNow((state, now) -> new Decision<>(List.of(record), List.of(record), true));
         }
 

@@ -76,7 +76,7 @@ class DeployedJobsTest {
 
     @Test
     void changesAreShownWithoutPasswordsAndADryRunMakesNone() throws IOException {
-        Path file = file("id: /shop/report; env:; \s\sKEY: ${key}; mem: ${mem}; " + NIGHTLY);
+        Path file = file("id: /shop/report; env:;   KEY: ${key}; mem: ${mem}; " + NIGHTLY);
         String first = " -f " + file + " --var key=old --var mem=32";
         String second = " -f " + file + " --var key=sesame --var mem=64";
 

@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 public final class ReleaseStart {
     private final SchedulerCore core;
     private final DecisionBuilder builder;
-    private final Ids ids;
     private final Deployer deployer;
     private final Options options;
     private final @Nullable JobRunner runner;
@@ -49,7 +48,6 @@ public final class ReleaseStart {
             DecisionBuilder builder, Ids ids, Options options, @Nullable JobRunner runner, Surroundings surroundings) {
         this.core = builder.core();
         this.builder = builder;
-        this.ids = ids;
         this.deployer = new Deployer(builder, ids, surroundings);
         this.surroundings = surroundings;
         this.options = options;
