@@ -3,6 +3,7 @@ package io.slipway.client;
 import io.slipway.client.json.Json;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Jobs that run by schedule or on request: {@code /v1/jobs}. Thread-safe. */
@@ -33,6 +34,11 @@ public final class Jobs {
         return new Job(api.get(path(id) + EVERYTHING));
     }
 
+    /** The same; empty if it does not exist. */
+    public Optional<Job> find(String id) {
+        return ApiClient.unlessMissing(() -> get(id));
+    }
+
     /** Creates a job with the schedules in its definition. */
     public Job create(Json definition) {
         return new Job(api.send("POST", SCHEDULED, definition));
@@ -61,7 +67,12 @@ public final class Jobs {
 
     /** Returns normally if permissions and policies allow a definition. Changes nothing. */
     public void check(String id, Json definition) {
-        Json unused = api.send("POST", SCHEDULED + "/" + Paths.segment(id) + "/check", definition);
+        Job unused = preview(id, definition);
+    }
+
+    /** The same, and returns the job as it would be stored, with its schedules. */
+    public Job preview(String id, Json definition) {
+        return new Job(api.send("POST", SCHEDULED + "/" + Paths.segment(id) + "/check", definition));
     }
 
     /** @param stopRuns whether to stop active runs; otherwise they prevent the removal */

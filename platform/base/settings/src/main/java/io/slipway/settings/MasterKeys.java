@@ -9,6 +9,8 @@ import java.util.Optional;
 /** The settings of {@code slipway master}. */
 public final class MasterKeys {
     private static final Duration PING_MAX = Duration.ofSeconds(30);
+    private static final Duration ELECTION_MIN = Duration.ofMillis(1500);
+    private static final Duration ELECTION_MAX = Duration.ofSeconds(10);
 
     public static final Setting<Path> HOME = CommonKeys.home("master");
     public static final Setting<Integer> PORT = CommonKeys.port(7070);
@@ -25,7 +27,7 @@ public final class MasterKeys {
                     "a port",
                     text -> Integer.valueOf(
                             Setting.require(text, text.matches("\\d{1,5}") && Integer.parseInt(text) <= 65535)),
-                    "Up to four further ports of the front door, with the same logins and TLS."
+                    "Up to four more API ports, with the same logins and TLS."
                             + " `8080,5050` are those of Marathon and Mesos in DC/OS.")
             .or("")
             .list();
@@ -44,7 +46,7 @@ public final class MasterKeys {
     public static final Setting<Optional<Path>> TLS_CERTIFICATE = CommonKeys.file(
             "tls-certificate",
             "a file with certificates in PEM, the server's first",
-            "Your own certificate for the front door. Clients that request one of its DNS names"
+            "Your own certificate for the API port. Clients that request one of its DNS names"
                     + " get it; others get the cluster's certificate.");
     public static final Setting<Optional<Path>> TLS_KEY = CommonKeys.file(
             "tls-key",
@@ -78,6 +80,15 @@ public final class MasterKeys {
                             + " to a cluster, instead of starting a new one. Set it for every master that is not an"
                             + " initial one, and for an initial master that lost its disk.")
             .or("false");
+    public static final Setting<Duration> ELECTION_TIMEOUT = Setting.duration(
+                    "election-timeout",
+                    "How long the masters wait for a silent leader before they elect another: between this time and"
+                            + " twice as long. Raise it on all masters if slow machines change the leader needlessly;"
+                            + " a lost leader is then replaced later.")
+            .only(
+                    "a time span from 1500ms to 10s",
+                    time -> time.compareTo(ELECTION_MIN) >= 0 && time.compareTo(ELECTION_MAX) <= 0)
+            .or("1500ms");
     public static final Setting<String> CLUSTER_ID = Setting.of(
                     "cluster-id",
                     "1 to 64 letters, digits, dots, dashes and underscores",
@@ -91,7 +102,7 @@ public final class MasterKeys {
     public static final Setting<Optional<Boolean>> AUTH = Setting.flag(
                     "auth",
                     "Whether users must log in. By default, they must if `tls-folder` is set. Without a"
-                            + " login, anyone who can reach the front door controls the cluster.")
+                            + " login, anyone who can reach the API port controls the cluster.")
             .optional();
     public static final Setting<Optional<Path>> LOG_KEY_FILE = Setting.of(
                     "log-key-file",
@@ -208,6 +219,7 @@ public final class MasterKeys {
             MEMBER_ID,
             MEMBERS,
             JOIN,
+            ELECTION_TIMEOUT,
             CLUSTER_ID,
             CLUSTER_NAME,
             AUTH,

@@ -42,7 +42,7 @@ public final class Leadership {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
     private static final Duration CHECK_PERIOD = Duration.ofMillis(20);
 
-    /** The others wait 1.5 s before they elect another leader. Less than that by the time a response can take. */
+    /** The others wait at least 1.5 s before they elect a leader. Less than that by the time a response can take. */
     private static final long CONFIRMED_MS = 1_200;
 
     private static final int WAITING_MAX = 2_000;
@@ -163,7 +163,7 @@ public final class Leadership {
         }
         waiting.add(one);
         if (waiting.size() == 1) {
-            EventLoop.Timer unused = loop.schedule(CHECK_PERIOD, this::checkWaiting);
+            EventLoop.Timer _ = loop.schedule(CHECK_PERIOD, this::checkWaiting);
         }
     }
 
@@ -179,7 +179,7 @@ public final class Leadership {
             return done;
         });
         if (!waiting.isEmpty()) {
-            EventLoop.Timer unused = loop.schedule(CHECK_PERIOD, this::checkWaiting);
+            EventLoop.Timer _ = loop.schedule(CHECK_PERIOD, this::checkWaiting);
         }
     }
 
@@ -190,7 +190,7 @@ public final class Leadership {
 
     /** Records that a backup is sent now, if this master leads. Does not wait for that. */
     public void recordBackup() {
-        CompletableFuture<Boolean> unused = shell.submit((state, now) ->
+        CompletableFuture<Boolean> _ = shell.submit((state, now) ->
                 new Decision<>(List.of(new LeaderRecord(self.id, self.url, Optional.of(now))), List.of(), true));
     }
 
@@ -221,7 +221,7 @@ public final class Leadership {
         @Override
         public void leading(MasterAddresses ignored) {
             LeaderRecord record = new LeaderRecord(self.id, self.url);
-            CompletableFuture<Boolean> unused =
+            CompletableFuture<Boolean> _ =
                     shell.submitNow((state, now) -> new Decision<>(List.of(record), List.of(record), true));
         }
 

@@ -162,6 +162,19 @@ class RoleTest {
     }
 
     @Test
+    void theElectionTimeOutReachesTheLogAndIsNeverBelowWhatReadsRelyOn() {
+        Values values = flags(
+                Role.MASTER, Map.of("join-token", TOKEN, "members", "1@127.0.0.4:7071", "election-timeout", "5s"));
+
+        assertThat(MasterSettings.of(values).membership().log(folder).electionTimeout())
+                .hasSeconds(5);
+        assertThat(Role.MASTER.refusal("election-timeout", "1499ms"))
+                .get()
+                .asString()
+                .contains("1500ms to 10s");
+    }
+
+    @Test
     void aJoiningMasterNeedsOnlyItsOwnAddress() {
         Values values = flags(
                 Role.MASTER,
@@ -192,6 +205,6 @@ class RoleTest {
         assertThat(problems(Map.of("member-id", "a", "members", "a@127.0.0.1:7070")))
                 .singleElement()
                 .asString()
-                .contains("also the address of this master's front door");
+                .contains("also the address of this master's API port");
     }
 }
