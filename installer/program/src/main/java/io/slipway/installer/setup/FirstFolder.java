@@ -136,7 +136,7 @@ public record FirstFolder(
     private String text(Inventory inventory) {
         StringBuilder text = new StringBuilder("""
                 # What runs on the cluster from its start. Keep this folder in git (docs/ci/apply.md).
-                # After a change, run: slipway apply FOLDER
+                # After a change, run: slipway install
                 folder: {name: cluster}
 
                 teams:

@@ -56,7 +56,7 @@ class WordingTest {
 
         assertThat(others)
                 .as("say API port, health, and 'slipway deploy -f FILE'")
-                .isSubsetOf("OneShots.java: 'slipway job add");
+                .isEmpty();
     }
 
     /** Only the number of such lines does not depend on the terminal. */

@@ -72,7 +72,7 @@ record PortReport(Caller caller, SlipwayClient client, ClusterFacts facts, Trans
                 .toList();
         if (!lines.isEmpty()) {
             caller.note("These ports are not published, but open at their nodes"
-                    + (facts.allPorts() ? ":" : "; a deployment after 'slipway network on' closes them:"));
+                    + (facts.allPorts() ? ":" : "; a deployment on the container network closes them:"));
             lines.forEach(caller::note);
         }
     }
