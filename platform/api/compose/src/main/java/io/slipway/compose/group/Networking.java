@@ -254,7 +254,7 @@ record Networking(
             return Optional.of(
                     needs.allPorts()
                             ? "edge only serves its TCP side, to which clients of HTTP/3 fall back"
-                            : "edge only serves TCP, so it needs the container network: 'slipway network on'");
+                            : "edge only serves TCP, so it needs the container network; see 'slipway help inside'");
         }
         if (edge == null) {
             return Optional.of(
