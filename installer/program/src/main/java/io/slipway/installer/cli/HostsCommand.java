@@ -203,6 +203,7 @@ abstract class HostsCommand extends PhaseCommand {
         }
         session.provideResticIfUsed();
         session.provideForEdge(summary.failures().keySet());
+        session.providePostgresql(summary.failures().keySet());
         session.network().prepareIfUsed(summary.failures().keySet());
         Duration time = Duration.ofNanos(context().clock().nanoTime() - before);
         context().listener().result("deploy", Summaries.json(session, release, summary, time));

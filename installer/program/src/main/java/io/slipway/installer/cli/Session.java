@@ -10,6 +10,7 @@ import io.slipway.installer.credentials.CredentialsException;
 import io.slipway.installer.credentials.FirstUser;
 import io.slipway.installer.credentials.SecurityMode;
 import io.slipway.installer.fleet.Fleet;
+import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
@@ -38,6 +39,7 @@ import io.slipway.installer.rollout.TunnelledCluster;
 import io.slipway.installer.state.BackedUpFiles;
 import io.slipway.installer.state.StateException;
 import io.slipway.installer.state.StateFolder;
+import io.slipway.installer.steps.PostgresqlStep;
 import io.slipway.installer.steps.ProgramStep;
 import io.slipway.installer.team.SharedState;
 import io.slipway.runtime.id.Ids;
@@ -48,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -482,19 +485,36 @@ final class Session implements AutoCloseable {
         }
     }
 
+    /** Gives the agents PostgreSQL's programs. The cluster runs without these, so a failure is a warning. */
+    void providePostgresql(Set<HostSpec> failed) {
+        List<HostSpec> hosts = inventory.agents().stream()
+                .filter(host -> inventory.postgresql() && !failed.contains(host))
+                .toList();
+        var step = new PostgresqlStep("", inventory.ssh().commandTimeout(), inventory.proxyVariables(List.of()));
+        provide(hosts, step::provide, "cannot run PostgreSQL");
+    }
+
     private void provide(ProgramStep.Program program, List<HostSpec> hosts, String consequence) {
         ProgramStep step = new ProgramStep(
                 "",
                 inventory.ssh().commandTimeout(),
                 inventory.proxyVariables(List.of()),
                 context.environment().getOrDefault("PATH", ""));
-        fleet.onAll(hosts, (spec, host) -> step.provide(host, program)).forEach((spec, outcome) -> {
+        provide(
+                hosts,
+                host -> step.provide(host, program).map(source -> program.name() + " from " + source),
+                consequence);
+    }
+
+    /** @param step returns what it has installed */
+    private void provide(List<HostSpec> hosts, Function<Host, Optional<String>> step, String consequence) {
+        fleet.onAll(hosts, (_, host) -> step.apply(host)).forEach((spec, outcome) -> {
             outcome.value()
-                    .flatMap(source -> source)
-                    .ifPresent(source -> note(spec.address() + ": installed " + program.name() + " from " + source));
+                    .flatMap(installed -> installed)
+                    .ifPresent(installed -> note(spec.address() + ": installed " + installed));
             outcome.failure()
-                    .ifPresent(failure ->
-                            note("warning: " + spec.address() + " " + consequence + ": " + failure.getMessage()));
+                    .ifPresent(failure -> note("warning: " + spec.address() + " " + consequence + ": " + failure.found()
+                            + "; " + failure.remedy()));
         });
     }
 

@@ -60,8 +60,8 @@ public final class ClusterYamlTemplate {
                 answers.sshKey().isEmpty() ? "# ssh-key: ~/.ssh/id_ed25519\n" : "ssh-key: " + answers.sshKey() + "\n");
         text.append("# ssh-port: 22\n");
         text.append("# ssh-jump-host: admin@bastion.example\n\n");
-        text.append("# Docker on the agents, the cluster's names on all hosts, and HAProxy for edge:\n");
-        text.append("# docker: true\n# dns: true\n# haproxy: true\n\n");
+        text.append("# Docker on the agents, the cluster's names on all hosts, HAProxy for edge, and PostgreSQL:\n");
+        text.append("# docker: true\n# dns: true\n# haproxy: true\n# postgresql: true\n\n");
         text.append("# What `slipway install` applies at its end, such as edge, teams, backups and receivers:\n");
         text.append("# folder: cluster\n\n");
         text.append(
@@ -85,7 +85,7 @@ public final class ClusterYamlTemplate {
     /** The text of a file with all that the first folder needs. What the file sets already stays. */
     public static String withFolder(String text, String folder) {
         String changed = text;
-        for (Key key : List.of(Key.DOCKER, Key.DNS, Key.HAPROXY, Key.FOLDER)) {
+        for (Key key : List.of(Key.DOCKER, Key.DNS, Key.HAPROXY, Key.POSTGRESQL, Key.FOLDER)) {
             if (!InventoryYaml.keys(changed).containsKey(key.text())) {
                 changed = YamlText.replaced(changed, key, " " + (key == Key.FOLDER ? YamlText.word(folder) : "true"))
                         .replaceFirst("(?m)^# " + key.text() + ": .*\n", "");

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param buildah whether to install it on the agents
  * @param dockerRegistry the same for the program that the package {@code registry} runs
  * @param haproxy whether to install it on the {@link #edgeHosts}
+ * @param postgresql whether to install the programs of that package on the agents
  * @param folder the local folder to apply after the installation
  * @param sealLogKey whether masters keep the keys of the log encrypted by systemd
  * @param mastersAddress the floating address of the front door
@@ -56,6 +57,7 @@ public record Inventory(
         boolean buildah,
         boolean dockerRegistry,
         boolean haproxy,
+        boolean postgresql,
         Optional<String> folder,
         Optional<Names> names,
         NetworkSettings network,
@@ -157,6 +159,7 @@ public record Inventory(
                 buildah,
                 dockerRegistry,
                 haproxy,
+                postgresql,
                 folder,
                 users,
                 network,

@@ -144,6 +144,7 @@ public final class InventoryReader {
                 flag(Key.BUILDAH).orElse(false),
                 flag(Key.DOCKER_REGISTRY).orElse(false),
                 flag(Key.HAPROXY).orElse(false),
+                flag(Key.POSTGRESQL).orElse(false),
                 text(Key.FOLDER, "the name of a folder", text -> !text.isBlank()),
                 flag(Key.DNS).map(on -> on ? Inventory.Names.HOSTS : Inventory.Names.NOBODY),
                 network(),

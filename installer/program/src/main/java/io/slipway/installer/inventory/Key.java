@@ -169,6 +169,13 @@ public enum Key {
             "`false`",
             "Whether to install HAProxy, keepalived and lego for edge, with their services off: on the public"
                     + " agents, or without any on all agents. `uninstall` leaves them."),
+    POSTGRESQL(
+            "postgresql",
+            "",
+            "true or false",
+            "`false`",
+            "Whether to install PostgreSQL, Patroni, etcd and pgBackRest on the agents, from the packages of Debian or"
+                    + " Ubuntu and with their services off, for the package `postgresql`. `uninstall` leaves them."),
     FOLDER(
             "folder",
             "",

@@ -57,6 +57,7 @@ public record JoinOrder(
             List<String> resolvers,
             Optional<Inventory.Docker> docker,
             boolean buildah,
+            boolean postgresql,
             Optional<Inventory.Names> names) {
         /** The token decides these. */
         private static final Set<String> FIXED = Set.of("attributes", "public");
@@ -78,6 +79,7 @@ public record JoinOrder(
                     inventory.resolvers(),
                     inventory.docker(),
                     inventory.buildah(),
+                    inventory.postgresql(),
                     inventory.names());
         }
     }
@@ -117,6 +119,7 @@ public record JoinOrder(
                 hosts.buildah(),
                 false, // a registry needs a machine that stays
                 false,
+                hosts.postgresql(),
                 Optional.empty(),
                 hosts.names(),
                 usual.network(),

@@ -16,6 +16,7 @@ import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.steps.HostSteps;
 import io.slipway.installer.steps.NetworkStep;
+import io.slipway.installer.steps.PostgresqlStep;
 import io.slipway.installer.steps.ProgramStep;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
@@ -140,6 +141,15 @@ public record SelfInstall(JoinOrder order, ReleaseArchive release, Host host, St
             }
         } catch (HostException e) {
             progress.accept("warning: volumes on this machine cannot be backed up; add restic 0.14 to its image");
+        }
+        try {
+            if (inventory.postgresql()) {
+                new PostgresqlStep(root, timeout, proxy)
+                        .provide(host)
+                        .ifPresent(packages -> progress.accept("installed " + packages));
+            }
+        } catch (HostException e) {
+            progress.accept("warning: this machine cannot run PostgreSQL: " + e.found());
         }
     }
 }

@@ -50,7 +50,7 @@ record ProgramChecks(Inventory inventory, HostSpec host, Facts facts) {
                     new Program("haproxy", "haproxy")),
             feature(
                     "postgresql",
-                    AGENTS.and(checks -> checks.has("patroni")),
+                    AGENTS.and(checks -> checks.has("patroni") && !checks.inventory.postgresql()),
                     new Program("postgres", "postgresql", "postgresql-server"),
                     new Program("patroni", "patroni python3-etcd python3-idna", "patroni patroni-etcd"),
                     new Program("etcd", "etcd-server", "etcd"),

@@ -301,6 +301,7 @@ class InstallerCommandsTest {
         assertThat(inventory.edgeHosts()).hasSize(3).isEqualTo(inventory.masters());
         assertThat(inventory.docker().isPresent() && inventory.dns() && inventory.haproxy())
                 .isTrue();
+        assertThat(inventory.postgresql()).isTrue();
         assertThat(inventory.folder()).contains("cluster");
         assertThat(folder.resolve("cluster/folder.yaml"))
                 .content()

@@ -37,6 +37,7 @@ class CloudInitTest {
             JoinOrder.Hosts.of(InventoryReader.read("""
                     masters: [127.0.0.1]
                     agent-port: 6061
+                    postgresql: true
                     master-settings: {gone-after: 77h}
                     agent-settings: {lend: false}
                     """).inventory().orElseThrow()),
@@ -99,11 +100,13 @@ class CloudInitTest {
     void setsUpTheAgentUntilItHasACertificate() throws IOException {
         FolderMachine machine =
                 new FolderMachine("new", Files.createDirectory(folder.resolve("new")), folder.resolve("starts"));
+        machine.replaceTool("apt-get", "echo \"$*\" >" + folder.resolve("asked") + "; exit 100");
         SelfInstall install =
                 new SelfInstall(ORDER, release, machine, machine.root().toString(), line -> {});
 
         assertThat(install.run(Clock.system())).isEqualTo("127.0.0.1");
         assertThat(install.run(Clock.system())).isEqualTo("127.0.0.1");
+        assertThat(folder.resolve("asked")).content().contains("install postgresql patroni");
         assertThat(folder.resolve("starts")).hasContent("new agent restart");
         assertThat(machine.read(Layout.settings("agent")))
                 .contains("attributes = pool:ci", "public = true", "port = 6061", "lend = false")
