@@ -11,6 +11,7 @@ import io.slipway.agent.jdk.Jdk;
 import io.slipway.artifacts.image.ImageArchive;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.mesosapi.ContainerInfo;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.web.ServerCheck;
 import java.net.URI;
@@ -105,6 +106,7 @@ final class TaskFetch {
         }
         Optional.ofNullable(record.task().container())
                 .map(ContainerInfo::image)
+                .filter(image -> !image.startsWith(TaskInfo.BUILT_IMAGES))
                 .flatMap(ImageName::find)
                 .filter(image -> !image.registry().equals(ImageName.DOCKER_HUB))
                 .map(image -> CompletableFuture.completedFuture("https://" + image.registry())

@@ -81,6 +81,9 @@ public record TaskInfo(
     /** The attribute that the master adds to offers while the engine of their agent does not answer. */
     public static final String ENGINE_DOWN_ATTRIBUTE = "container-engine-down";
 
+    /** How the names of the images begin that no registry has, because each agent builds them for a package. */
+    public static final String BUILT_IMAGES = "localhost/slipway/";
+
     /** With the value {@code true}, the label of an app whose tasks are not replaced after the exit code 0. */
     public static final String MAY_END_LABEL = "SLIPWAY_MAY_END";
 

@@ -27,7 +27,8 @@ class WordingTest {
             AppRules Archives ArtifactException Bucket CassandraAccess Catalogue Certificate ComposeDeployment Connection ConnectorCall Definition Devices
             DiskFull EtcdServer FailoverTransport FastFailover HaProxy HostSteps HttpServer Images InfluxApi JsonRows Lego LogContract
             MavenRepositories NetworkTransport NftPath OneShots OtlpReceiver Probe QueueReason RegistryProblems Restic
-            HaproxyLocation JsonSyntaxError ResticShell SecretCertificates Sops Switchover Upgrade UrlTransport""";
+            HaproxyLocation JsonSyntaxError PackageImage ResticShell SecretCertificates Sops Switchover Upgrade
+            UrlTransport""";
 
     /** They choose which lines of a log, or which part of a line of progress, to show. */
     private static final String OF_LOGS = "FailureReason LaterBuild ServiceProgress";

@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the images of tasks into the engine: from an imported bundle, or from their registry. Tasks share a pull, and
- * the image that a login was needed for, only if they have the same login. Thread-safe.
+ * Brings the images of tasks into the engine: from an imported bundle, from their registry, or by a build. Tasks share
+ * a pull, and the image that a login was needed for, only if they have the same login. Thread-safe.
  */
 final class Images {
     /** Engines report nothing while they receive an archive. */
@@ -99,6 +99,13 @@ final class Images {
             String name = present.map(Present::name).orElse("");
             if (bundled != null && (records.has(name, wanted.bundled()) || load(wanted, bundled, progress))) {
                 fromBundles.add(wanted.name());
+                return;
+            }
+            if (PackageImage.isOne(wanted.name())) {
+                if (present.isEmpty()) {
+                    PackageImage.of(wanted.name()).build(engine, progress);
+                    records.add(wanted.name().toString(), List.of(ImageRecords.OPEN), true, clock.now());
+                }
                 return;
             }
             List<String> origins = wanted.login().origins(wanted.name());
@@ -177,7 +184,7 @@ final class Images {
         try (InputStream upload = Files.newInputStream(archive.get())) {
             Engine.Call call = new Engine.Call(
                     "POST", "/images/load?quiet=1", Map.of("Content-Type", "application/x-tar"), null, upload);
-            long unused = engine.within(LOAD_TIMEOUT, call, new PullProgress()::read);
+            long _ = engine.within(LOAD_TIMEOUT, call, new PullProgress()::read);
         }
         Optional<Present> loaded = find(wanted.name());
         loaded.ifPresent(
@@ -194,7 +201,7 @@ final class Images {
     private void requireAccess(ImageName name, Map<String, String> login, boolean foreign) throws EngineException {
         try {
             Engine.Call call = new Engine.Call("GET", "/distribution/" + name + "/json", login, null, null);
-            JsonNode unused = engine.within(settings.pullStall(), call, Engine::json);
+            JsonNode _ = engine.within(settings.pullStall(), call, Engine::json);
         } catch (EngineException e) {
             if (REFUSAL.matcher(String.valueOf(e.getMessage())).find() || (foreign && !e.isNotFound())) {
                 throw e;

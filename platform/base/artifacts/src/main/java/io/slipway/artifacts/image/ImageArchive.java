@@ -89,7 +89,7 @@ public final class ImageArchive {
         return entry;
     }
 
-    /** A file system with nothing but one program, as {@code docker import} reads it. */
+    /** One executable file: a file system for {@code docker import}, or the context of {@code docker build}. */
     public static byte[] ofProgram(String name, byte[] program) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes);

@@ -3,6 +3,7 @@ package io.slipway.scheduler.tags;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.PullLogin;
+import io.slipway.mesosapi.TaskInfo;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public record ImageUse(
         }
         return TaskTemplate.of(spec).containers().stream()
                 .flatMap(container -> Stream.ofNullable(container.image()))
-                .filter(image -> !image.image().contains("@"))
+                .filter(image -> !image.image().contains("@") && !image.image().startsWith(TaskInfo.BUILT_IMAGES))
                 .map(image -> new ImageUse(
                         image.image(),
                         image.forcePullImage(),
