@@ -55,7 +55,9 @@ public final class Connections {
                 .config()
                 .map(Safeguards::new)
                 .filter(safeguards -> !safeguards.isEmpty())
-                .map(safeguards -> features().thenApply(features -> safeguards.forNew(given, features)))
+                .map(safeguards -> features()
+                        .thenCompose(features -> EngineFeatures.addTo(features, safeguards.features(), cluster))
+                        .thenApply(features -> safeguards.forNew(given, features)))
                 .orElseGet(() -> CompletableFuture.completedFuture(given));
         return needed.isEmpty()
                 ? closed
@@ -68,7 +70,7 @@ public final class Connections {
     }
 
     /** Those that the cluster names, and whether only this machine can reach it. */
-    private CompletableFuture<JsonNode> features() {
+    private CompletableFuture<ObjectNode> features() {
         Caller node = new Caller("");
         return cluster.thenCompose(leader -> leader.get(node, "/system/v1/about")
                 .thenCombine(

@@ -40,6 +40,7 @@ public final class OptionsSchema {
             .keyword(new NonValidationKeyword(OWN_ACCOUNT))
             .keyword(new NonValidationKeyword(NOTES))
             .keyword(new NonValidationKeyword(Safeguards.KEYWORD))
+            .keyword(new NonValidationKeyword(Safeguards.VALUE))
             .keyword(new NonValidationKeyword(RemovedOptions.KEYWORD))
             .keyword(new NonValidationKeyword(MergedOptions.KEYWORD))
             .keyword(new NonValidationKeyword(StoredData.KEYWORD))

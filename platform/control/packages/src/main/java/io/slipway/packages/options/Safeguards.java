@@ -1,6 +1,7 @@
 package io.slipway.packages.options;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.function.Predicate;
@@ -14,10 +15,13 @@ public final class Safeguards {
     /** The keyword in the schema. */
     static final String KEYWORD = "onWith";
 
+    /** The keyword for what an option gets in place of {@code true}. */
+    static final String VALUE = "onValue";
+
     private final ObjectNode schema;
     private final List<Flag> flags;
 
-    private record Flag(String section, String name, String feature) {
+    private record Flag(String section, String name, String feature, JsonNode value) {
         JsonNode in(JsonNode options) {
             return options.path(section).path(name);
         }
@@ -35,12 +39,18 @@ public final class Safeguards {
                         .map(option -> new Flag(
                                 section.getKey(),
                                 option.getKey(),
-                                option.getValue().path(KEYWORD).asText())))
+                                option.getValue().path(KEYWORD).asText(),
+                                option.getValue().has(VALUE) ? option.getValue().get(VALUE) : BooleanNode.TRUE)))
                 .toList();
     }
 
     public boolean isEmpty() {
         return flags.isEmpty();
+    }
+
+    /** The features that options depend on. */
+    public List<String> features() {
+        return flags.stream().map(Flag::feature).toList();
     }
 
     /** @param features those of the cluster, such as {@code auth}, each with a boolean */
@@ -50,7 +60,7 @@ public final class Safeguards {
 
     /** The options of an update. One that replaces all options does not open the service by leaving a flag out. */
     public ObjectNode keep(ObjectNode options, JsonNode before) {
-        return switchOn(options, flag -> flag.in(before).asBoolean());
+        return switchOn(options, flag -> flag.in(before).equals(flag.value()));
     }
 
     /** A flag stays off if the schema does not allow it beside the other options. */
@@ -59,7 +69,7 @@ public final class Safeguards {
         for (Flag flag : flags) {
             if (flag.in(options).isMissingNode() && wanted.test(flag)) {
                 ObjectNode with = options.deepCopy();
-                with.withObjectProperty(flag.section()).put(flag.name(), true);
+                with.withObjectProperty(flag.section()).set(flag.name(), flag.value());
                 ObjectNode all = Merging.deep(Merging.defaults(schema), with);
                 WholeNumbers.write(schema, all);
                 options = new OptionsSchema(schema).mismatches(all, "").isEmpty() ? with : options;
