@@ -1,6 +1,6 @@
-# An image for the option node.image. Data can only be opened by the major version of PostgreSQL that created it:
-# Debian 13 has 17. For data of 15, build with --build-arg BASE=debian:12-slim, which also keeps the order of texts
-# in its indexes. Slipway brings the node's program and the command.
+# An image for the option node.image. Agents build it as localhost/slipway/postgresql:debian-N, with BASE=debian:N-slim.
+# Data can only be opened by the major version of PostgreSQL that created it: Debian 13 has 17, and Debian 12 has 15.
+# The same release of Debian also keeps the order of texts in indexes. Slipway brings the node's program and the command.
 ARG BASE=debian:13-slim
 FROM $BASE
 # Further Debian packages, such as postgresql-17-postgis-3.

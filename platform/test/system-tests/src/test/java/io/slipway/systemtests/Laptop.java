@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -29,6 +30,10 @@ final class Laptop implements AutoCloseable {
 
     final DockerEngine engine;
     final Host host;
+
+    /** Further ones for {@code up}. */
+    final Map<String, String> variables = new HashMap<>();
+
     private final Path home;
     private final Path output;
     private final int user;
@@ -78,9 +83,9 @@ final class Laptop implements AutoCloseable {
 
     /** Runs a script as the laptop's user. */
     Commands.Outcome shell(String script) {
-        String variables = "export JAVA_HOME=/run/jdk HOME=%s DOCKER_HOST=unix://%s PATH=/run/slipway/bin:'%s'\n"
+        String exports = "export JAVA_HOME=/run/jdk HOME=%s DOCKER_HOST=unix://%s PATH=/run/slipway/bin:'%s'\n"
                 .formatted(home, engine.socket(), engine.path());
-        return run("--reuid=" + user, "--regid=" + user, "--clear-groups", "sh", "-c", variables + script);
+        return run("--reuid=" + user, "--regid=" + user, "--clear-groups", "sh", "-c", exports + script);
     }
 
     /** Starts {@code up} (again), and waits until it serves. */
@@ -107,6 +112,7 @@ final class Laptop implements AutoCloseable {
         builder.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy|XDG_.*"));
         builder.environment()
                 .putAll(Map.of("JAVA_HOME", "/run/jdk", "HOME", home.toString(), "DOCKER_HOST", dockerHost));
+        builder.environment().putAll(variables);
         up = builder.start();
         await("is ready", () -> Commands.run("cat", output.toString()));
         token = shell("slipway auth token").orFail().strip();

@@ -311,6 +311,17 @@ class PackageSourcesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"/b, '', false, 1", "/b, '', true, 1", "/b, c, true, 1", "s3://bucket, c, false, 0", "'', '', true, 0"})
+    void anImageOfPostgresqlGetsItsBackupFolder(String location, String credentials, boolean mount, int mounts)
+            throws IOException {
+        String options = "{'node':{'image':'i'},'backup':{'location':'%s','credentials':'%s','mount':%s}}"
+                .formatted(location, credentials, mount);
+        assertThat(PackageSource.named("postgresql").render(options).findValuesAsText("hostPath"))
+                .filteredOn(location::equals)
+                .hasSize(mounts);
+    }
+
+    @ParameterizedTest
     @CsvSource({"'', '', false, 1", "a, '', false, 2", "'', c, false, 2", "'', '', true, 2", "a, c, true, 4"})
     void cassandraTakesItsKeyBesideOtherSecrets(String account, String credentials, boolean login, int secrets)
             throws IOException {

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class Programs {
     private static final int NEWEST = 40;
     private static final int OLDEST = 14;
+    private static final String IMAGE = "node.image=localhost/slipway/postgresql:debian-";
+    private static final Map<Integer, String> IMAGES = Map.of(15, ": " + IMAGE + 12, 17, ": " + IMAGE + 13);
     private static final Map<String, String> RPMS =
             Map.of("postgresql", "postgresql17-server", "etcd-server", "etcd", "python3-etcd", "patroni-etcd");
 
@@ -89,15 +91,15 @@ final class Programs {
     /** @param packages as Debian names them, with spaces between them */
     String remedy(String packages, String system) {
         if (!system.equals("Linux")) {
-            return "The package runs on Linux; on this agent, set the option node.image";
+            return "The package runs on Linux; on this agent, set the option " + IMAGE + 13;
         }
         String command = usesDnf()
                 ? "Enable the repositories of yum.postgresql.org with their extras, and run 'dnf install "
                         + Stream.of(packages.split(" "))
                                 .map(name -> RPMS.getOrDefault(name, name))
                                 .collect(Collectors.joining(" "))
-                : "Run 'apt-get install " + packages;
-        return command + "' on the agents, or set the option node.programs or node.image";
+                : "Run 'slipway install' with 'postgresql: true' in cluster.yaml, or 'apt-get install " + packages;
+        return command + "' on the agents. Or set the option node.programs, or with a container engine " + IMAGE + 13;
     }
 
     private boolean usesDnf() {
@@ -146,7 +148,7 @@ final class Programs {
                         + ", which this node lacks. Install "
                         + (usesDnf() ? "postgresql" + major + "-server" : "postgresql-" + major)
                         + ", or use an image with it"
-                        + (major == 15 ? ": the package's Dockerfile with --build-arg BASE=debian:12-slim" : "")
+                        + IMAGES.getOrDefault(major, "")
                         + ". The data is unchanged"));
     }
 

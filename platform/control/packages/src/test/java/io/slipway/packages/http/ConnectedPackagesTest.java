@@ -218,6 +218,17 @@ class ConnectedPackagesTest {
     }
 
     @Test
+    void anUpdateThatLeavesOutTheBuiltImageKeepsIt() {
+        String image = "localhost/slipway/postgresql:debian-13";
+        install("postgresql", "built", "'node':{'image':'" + image + "'}");
+        install("postgresql", "plain", "");
+        assertThat(update("built", "", true)).startsWith("200");
+        assertThat(update("plain", "", true)).startsWith("200");
+        assertThat(marathon.apps.get("/built").findValuesAsText("image")).containsExactly(image);
+        assertThat(marathon.apps.get("/plain").findValuesAsText("image")).isEmpty();
+    }
+
+    @Test
     void aPlainRegistryGetsAFileWithItsUser() {
         cosmos.features = "{\"auth\":true}";
         install("registry", "registry", "");
