@@ -58,6 +58,7 @@ class PostgresImageSystemTest {
                     "-o",
                     bundle.toString());
             assertThat(created.exitCode()).as(created.err()).isZero();
+            Commands.run("chmod", "a+r", bundle.toString());
             type("bundle import " + bundle);
             type("package install postgresql --wait --timeout 3m");
             type("service postgresql shell -- -c 'CREATE TABLE t AS SELECT 1234567'");
@@ -86,8 +87,7 @@ class PostgresImageSystemTest {
     }
 
     private String type(String command) {
-        String script = "export JAVA_HOME=/run/jdk PATH=/run/slipway/bin:$PATH SLIPWAY_URL=http://127.0.0.1:7070;"
-                + " slipway %s || { slipway app log postgresql --stderr --lines 60; exit 1; }";
-        return laptop.run("sh", "-c", script.formatted(command)).orFail();
+        String script = "slipway %s || { slipway app log postgresql --stderr --lines 60; exit 1; }";
+        return laptop.shell(script.formatted(command)).orFail();
     }
 }
