@@ -205,9 +205,11 @@ public final class Translation {
         for (Yaml network : networks.fields().values()) {
             Yaml rest = network.get("driver").text().matches("bridge|overlay") ? network.without("driver") : network;
             if (Quantities.flag(network.get("internal"))) {
-                notes.fail(network.get("internal").wrong("'internal' is not supported: no network keeps its services from the outside; remove it"));
+                notes.fail(network.get("internal")
+                        .wrong("'internal' is not supported: every service reaches the outside; remove it"));
             }
-            notes.others(rest.without("internal"),
+            notes.others(
+                    rest.without("internal"),
                     Mounts.isExternal(network) ? "name attachable" : "name attachable external",
                     "external driver_opts ipam labels enable_ipv4 enable_ipv6");
         }

@@ -29,7 +29,7 @@ final class TemplateOptions {
                         "boolean",
                         "Accept what it needs beyond the baseline policy. In a team the policy decides.")
                 .put("default", false);
-        List<Variable> variables = Variable.of(template);
+
         for (Address address : Address.of(template)) {
             option(
                             schema,
@@ -40,6 +40,29 @@ final class TemplateOptions {
                     .put("pattern", "^([a-z0-9]([a-z0-9.-]*[a-z0-9])?|localhost:[0-9]{1,5})$")
                     .put("expected", "a name such as " + name + ".example.com, without https://");
         }
+        addVariables(schema, Variable.of(template));
+        for (String service : template.images().keySet()) {
+            option(
+                            schema,
+                            "memory",
+                            service,
+                            "integer",
+                            "Limit in MiB. Under a policy by default " + TemplateTranslation.CONFINED_MIB + ".")
+                    .put("minimum", 32);
+        }
+        for (String volume : template.volumes()) {
+            option(
+                            schema,
+                            "volumes",
+                            volume,
+                            "integer",
+                            "Size in MiB, by default " + TemplateTranslation.VOLUME_MIB + ".")
+                    .put("minimum", 1);
+        }
+        return schema;
+    }
+
+    private static void addVariables(ObjectNode schema, List<Variable> variables) {
         for (Variable variable : variables.stream()
                 .filter(one -> one.isOption() && !one.isPassword())
                 .toList()) {
@@ -77,25 +100,6 @@ final class TemplateOptions {
                 .putObject("patternProperties")
                 .putObject(others)
                 .put("type", "string");
-        for (String service : template.images().keySet()) {
-            option(
-                            schema,
-                            "memory",
-                            service,
-                            "integer",
-                            "Limit in MiB. Under a policy by default " + TemplateTranslation.CONFINED_MIB + ".")
-                    .put("minimum", 32);
-        }
-        for (String volume : template.volumes()) {
-            option(
-                            schema,
-                            "volumes",
-                            volume,
-                            "integer",
-                            "Size in MiB, by default " + TemplateTranslation.VOLUME_MIB + ".")
-                    .put("minimum", 1);
-        }
-        return schema;
     }
 
     /** The one option that each template has. */
