@@ -67,4 +67,41 @@ class TemplateOptionsSystemTest {
                     .contains("another package with the same name");
         }
     }
+
+    @Test
+    void anUpdateTakesNoMorePowersAndRemovesNoOtherApp() throws IOException {
+        Path template = Files.createDirectories(folder.resolve("templates")).resolve("vpn.yaml");
+        Files.writeString(template, "services: {vpn: {image: vpn, cap_add: [NET_ADMIN]}}");
+        Path mine = Files.writeString(folder.resolve("mine.yaml"), "{id: /vpn/mine, cmd: sleep 1, instances: 0}");
+        try (Slipway started = Slipway.asOwner(folder.resolve("home"))) {
+            slipway = started;
+            cli(0, "package repo add ours " + folder.resolve("templates"));
+            cli(0, "package install vpn --set service.allow=capability=NET_ADMIN");
+
+            Files.writeString(template, "services: {vpn: {image: vpn, cap_add: [NET_ADMIN], privileged: true}}");
+            assertThat(cli(1, "package update vpn")).contains("service.allow=privileged,capability=NET_ADMIN");
+
+            cli(0, "app add " + mine);
+            assertThat(cli(1, "package update vpn --set memory.vpn=512")).contains("would also remove /vpn/mine");
+            assertThat(cli(1, "package uninstall vpn")).contains("would also remove /vpn/mine");
+        }
+    }
+
+    @Test
+    void aFolderChangesOptionsAfterTheRepositoryHasMovedOn() throws IOException {
+        publish("wiki", "1", "THEME");
+        Path applied = Files.createDirectories(folder.resolve("applied"));
+        String file =
+                "{folder: {name: a}, packages: {/wiki: {package: wiki, version: '1', options: {env: {THEME: %s}}}}}";
+        try (Slipway started = Slipway.asOwner(folder.resolve("home"))) {
+            slipway = started;
+            cli(0, "package repo add ours " + folder.resolve("templates"));
+            cli(0, "package install wiki --set env.THEME=light");
+            publish("wiki", "2.0", "THEME");
+            Files.writeString(applied.resolve("folder.yaml"), file.formatted("dark"));
+
+            Slipway.Outcome plan = slipway.cli("apply", applied.toString(), "--dry-run");
+            assertThat(plan.out()).as(plan.err()).contains("/wiki/wiki: changes env.THEME", "1 to change");
+        }
+    }
 }

@@ -68,10 +68,11 @@ class TemplatePackagesSystemTest {
             shell(TEMPLATES + "slipway package repo add ours templates; slipway team create shop");
             assertThat(shell("slipway package search notes")).contains("Keeps notes.");
             assertThat(shell("slipway package describe watcher")).contains("baseline policy allows: host-path-ro=/etc");
-            assertThat(shell("! slipway package install watcher")).contains("host-path-ro=/etc", "service.trusted");
-            assertThat(shell("! slipway package install watcher --app-id /shop/w --set service.trusted=true"))
+            assertThat(shell("! slipway package install watcher")).contains("--set service.allow=host-path-ro=/etc");
+            assertThat(shell(
+                            "! slipway package install watcher --app-id /shop/w --set service.allow=host-path-ro=/etc"))
                     .contains("slipway policy allow /shop/w/a");
-            shell("slipway package install watcher --set service.trusted=true --dry-run");
+            shell("slipway package install watcher --set service.allow=host-path-ro=/etc --dry-run");
 
             assertThat(shell("slipway package install notes --app-id /shop/notes --wait"))
                     .contains("Address: http://localhost:8080", "shop/notes/SERVICE_PASSWORD_DB");

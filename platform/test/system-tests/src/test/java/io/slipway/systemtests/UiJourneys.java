@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** What users come for: deploy, fix, follow a log, roll back, install, drain, release. Part of {@link UiSystemTest}. */
+/**
+ * What users come for: deploy, fix, follow a log, roll back, install, drain, release. Part of {@link UiSystemTest}.
+ */
 abstract class UiJourneys extends UiPart {
     UiJourneys(UiSystemTest all) {
         super(all);

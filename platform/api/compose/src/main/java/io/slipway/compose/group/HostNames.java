@@ -142,7 +142,6 @@ public record HostNames(List<String> hosts, int port, String path, boolean ofOpt
         draft.label(prefix + "VHOST", names, from);
         if (!path.isEmpty()) {
             draft.label(prefix + "PATH", path, from);
-            
         }
         if (draft.get("labels/" + prefix + "PORT").isMissing()) {
             draft.label(prefix + "PORT", "0", from);

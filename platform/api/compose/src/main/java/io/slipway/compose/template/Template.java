@@ -104,6 +104,18 @@ public final class Template {
                 .toList();
     }
 
+    /** The ports that it publishes under fixed numbers. */
+    public List<String> published() {
+        return document().get("services").fields().values().stream()
+                .flatMap(service -> service.get("ports").items().stream())
+                .map(port -> port.isMap()
+                        ? port.get("published").text()
+                        : port.text().replaceFirst("(.*:)?([0-9]+):[0-9]+(/\\w+)?$|.*", "$2"))
+                .filter(port -> port.matches("[1-9][0-9]*"))
+                .distinct()
+                .toList();
+    }
+
     private static Stream<Yaml> mounts(Yaml document) {
         return document.get("services").fields().values().stream()
                 .flatMap(service -> service.get("volumes").items().stream())

@@ -109,6 +109,14 @@ public final class TemplateTranslation {
         } else if (choices.env().containsKey(name) || variable.needsValue()) {
             values.putIfAbsent(name, choices.env().getOrDefault(name, ""));
         }
+        if (secret.isEmpty()
+                && variable.isOption()
+                && variable.isPassword()
+                && variable.usual().matches("[^$]+")) {
+            notes.add(
+                    variable.at(),
+                    name + " has the template's fixed value; the option secrets." + name + " sets another");
+        }
     }
 
     private String host(String name) {
@@ -215,7 +223,7 @@ public final class TemplateTranslation {
     }
 
     private Yaml service(String name, Yaml written, Set<String> steps) {
-        Yaml service = withAddresses(name, withVariables(written))
+        Yaml service = withAddresses(name, withPorts(withVariables(written)))
                 .without("exclude_from_hc")
                 .change("networks", networks -> networks.with("default", networks.get("default")))
                 .change(
@@ -271,6 +279,24 @@ public final class TemplateTranslation {
         return service.with("environment", service.withFields(environment));
     }
 
+    private Yaml withPorts(Yaml service) {
+        List<Yaml> ports = new ArrayList<>();
+        List<Yaml> exposed = new ArrayList<>(service.get("expose").items());
+        for (Yaml port : service.get("ports").items()) {
+            Integer chosen = choices.ports().get(port.get("published").text());
+            if (chosen != null && chosen == 0) {
+                exposed.add(port.withText(
+                        port.get("target").text() + "/" + port.get("protocol").text()));
+            } else if (choices.login().isPresent() && !facts.local() && port.has("published")) {
+                throw port.wrong("this port would be open without the login; close it with the option ports."
+                        + port.get("published").text() + "=0");
+            } else {
+                ports.add(chosen == null ? port : port.with("published", chosen.toString()));
+            }
+        }
+        return service.with("ports", service.withItems(ports)).with("expose", service.withItems(exposed));
+    }
+
     private Yaml withAddresses(String name, Yaml service) {
         List<Yaml> ports = new ArrayList<>(service.get("ports").items());
         Yaml extension = service.get(Notes.EXTENSION);
@@ -290,6 +316,16 @@ public final class TemplateTranslation {
                     .with("published", String.valueOf(outside))
                     .with("protocol", "tcp")));
             extension = Address.hasTls(host) ? extension.with("tls", "true") : extension;
+            if (choices.login().isPresent() && port.isPresent()) {
+                throw address.at()
+                        .wrong("only edge asks for a login, and " + host + " is not at edge; set another host");
+            } else if (choices.login().isPresent()) {
+                extension = extension.with(
+                        "login",
+                        extension
+                                .withFields(Map.of())
+                                .with("fromSecret", choices.login().get()));
+            }
         }
         return service.with("ports", service.withItems(ports)).with(Notes.EXTENSION, extension);
     }

@@ -12,6 +12,7 @@ import io.slipway.testing.Commands;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,7 +77,7 @@ class TemplateTranslationTest {
     }
 
     private static Choices host(String host) {
-        return new Choices(Map.of(), Map.of(), Map.of("WEB", host), Map.of(), Map.of());
+        return new Choices(Map.of(), Map.of(), Map.of("WEB", host), Map.of(), Map.of(), Map.of(), Optional.empty());
     }
 
     @Test
@@ -107,7 +108,9 @@ class TemplateTranslationTest {
                 Map.of("SMTP_PASSWORD", "/shop/smtp"),
                 Map.of(),
                 Map.of("db", 4096),
-                Map.of("data", 9000));
+                Map.of("data", 9000),
+                Map.of(),
+                Optional.empty());
         Json usual = app(translate(WIKI, Choices.NONE), "wiki").get("env");
         TemplateTranslation.Result chosen = translate(WIKI, choices);
 
@@ -150,6 +153,22 @@ class TemplateTranslationTest {
                 .containsEntry("HAPROXY_0_REDIRECT_TO_HTTPS", Json.of("true"))
                 .containsEntry("HAPROXY_1_VHOST", Json.of("api.example.com"))
                 .containsEntry("HAPROXY_1_PATH", Json.of("/v1"));
+    }
+
+    @Test
+    void portsCanBeMovedOrClosedAndHostsGetALogin() {
+        String text =
+                "services: {git: {image: git, ports: ['2222:22', '5432:5432'], environment: [SERVICE_URL_GIT_80]}}";
+        BiFunction<Integer, Optional<String>, TemplateTranslation.Result> with = (port, login) -> translate(
+                text,
+                new Choices(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of("2222", port, "5432", 0), login));
+
+        assertThat(new Template("a.yaml", text).published()).containsExactly("2222", "5432");
+        assertThat(with.apply(2223, Optional.empty()).urls())
+                .containsExactly("https://git.example.com", "edge:2223/tcp");
+        assertThat(app(with.apply(0, Optional.of("shop/login")), "git").toString())
+                .contains("_LOGIN", "shop/login");
+        assertThatThrownBy(() -> with.apply(2223, Optional.of("shop/login"))).hasMessageContaining("ports.2222=0");
     }
 
     @Test

@@ -100,7 +100,8 @@ record PreviewTerms(Json json) {
             Json labels = one.get("labels");
             if (lacksLogin(one)) {
                 found.add(one.get("id").text("") + " would be at edge without the login of the preview;"
-                        + " give a service of Compose 'x-slipway: {login: {fromSecret: PATH}}'");
+                        + " give a service of Compose 'x-slipway: {login: {fromSecret: PATH}}',"
+                        + " or a Compose template the option service.login");
             }
             if (!labels.get("DCOS_PACKAGE_FRAMEWORK_NAME").isMissing()
                     && labels.get("SLIPWAY_SERVICE_PLANS").isMissing()) {

@@ -151,6 +151,8 @@ final class ServiceApi {
         boolean refuses = mode == Mode.UPDATE && !body.path("deleteData").booleanValue();
         CompletableFuture<Catalog> known = repositories.catalog();
         return services.get(caller, request.appId())
+                .thenCompose(
+                        installed -> services.requireAlone(caller, installed).thenApply(_ -> installed))
                 .thenCombine(known, (installed, catalog) -> {
                     Precondition.of(http).check("the package at " + installed.id(), Optional.of(installed.version()));
                     return plan(installed, catalog, request);

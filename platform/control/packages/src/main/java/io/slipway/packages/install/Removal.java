@@ -85,11 +85,13 @@ public final class Removal {
     }
 
     private CompletableFuture<?> check(Caller caller, Installed installed, StoredData data, boolean wipe) {
-        CompletableFuture<?> named = consequences.users(caller, installed.id()).thenAccept(users -> {
-            if (!users.isEmpty()) {
-                caller.warnings().accept(installed.id() + " was used by " + String.join(", ", users));
-            }
-        });
+        CompletableFuture<?> named = services.requireAlone(caller, installed)
+                .thenCompose(_ -> consequences.users(caller, installed.id()))
+                .thenAccept(users -> {
+                    if (!users.isEmpty()) {
+                        caller.warnings().accept(installed.id() + " was used by " + String.join(", ", users));
+                    }
+                });
         return wipe && data.elsewhere() ? named.thenCompose(_ -> consequences.ofWipe(caller, installed, data)) : named;
     }
 

@@ -41,10 +41,49 @@ public final class Services {
                         collection,
                         Installations.mark(rendered, ids.uuid().toString()))
                 .thenApply(answer -> absolute(answer.path("id").asText(id)))
-                .exceptionally(failure -> {
-                    throw Upstream.statusOf(failure) == 409
-                            ? new CosmosException(CosmosError.alreadyInstalled().with("appId", id), failure)
-                            : rethrown(failure);
+                .exceptionallyCompose(failure -> Upstream.statusOf(failure) != 409
+                        ? CompletableFuture.failedFuture(failure)
+                        : whyTaken(caller, id, Rendering.isGroup(rendered)).thenApply(error -> {
+                            throw new CosmosException(error.with("appId", id), failure);
+                        }));
+    }
+
+    private CompletableFuture<CosmosError> whyTaken(Caller caller, String id, boolean group) {
+        return !group
+                ? CompletableFuture.completedFuture(CosmosError.alreadyInstalled())
+                : list(caller)
+                        .thenApply(all -> all.stream().anyMatch(one -> one.id().equals(id))
+                                ? CosmosError.alreadyInstalled()
+                                : CosmosError.of(
+                                                "GroupInUse",
+                                                "The group " + id
+                                                        + " exists, and is no package. Choose another id, or run"
+                                                        + " 'slipway group remove "
+                                                        + id + "'")
+                                        .withStatus(409));
+    }
+
+    /** Fails if the group of a package has other apps or pods, which its update or removal would delete. */
+    public CompletableFuture<Void> requireAlone(Caller caller, Installed installed) {
+        if (!installed.group()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        List<String> own =
+                installed.apps().stream().map(app -> app.path("id").asText()).toList();
+        return marathon.get(caller, "/v2/apps?id=" + installed.id() + "/")
+                .thenAcceptBoth(marathon.get(caller, "/v2/pods"), (apps, pods) -> {
+                    List<String> others = Stream.concat(apps.path("apps").valueStream(), pods.valueStream())
+                            .map(one -> one.path("id").asText())
+                            .filter(id -> id.startsWith(installed.id() + "/") && !own.contains(id))
+                            .toList();
+                    if (!others.isEmpty()) {
+                        throw new CosmosException(CosmosError.of(
+                                        "GroupInUse",
+                                        "This would also remove " + String.join(", ", others)
+                                                + " from the package's group. Nothing was changed; deploy that outside "
+                                                + installed.id() + ", and remove it here")
+                                .withStatus(409));
+                    }
                 });
     }
 

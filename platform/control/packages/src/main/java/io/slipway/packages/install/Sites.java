@@ -22,11 +22,12 @@ import io.slipway.packages.render.Rendering;
 import io.slipway.packages.template.Site;
 import io.slipway.packages.template.TemplatePackage;
 import io.slipway.runtime.loop.Blocking;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -71,15 +72,19 @@ public record Sites(
             ClusterFacts facts =
                     ClusterFacts.of(client, id, !client.accounts().ownPaths().isEmpty(), List.of());
             addHosts(options, before, compose.addresses(), facts, client);
-            List<String> needs = needs(compose, id, options, new Site(Optional.of(facts.asConfined())));
-            if (!needs.isEmpty()
-                    && !facts.confined()
-                    && !options.at("/service/trusted").asBoolean()) {
-                throw refusal(String.join(". ", needs)
-                        + ". That can give it control of its node; to accept it, add --set service.trusted=true");
+            Map<String, List<String>> needs = needs(compose, id, options, new Site(Optional.of(facts.asConfined())));
+            List<String> powers =
+                    needs.values().stream().flatMap(List::stream).distinct().toList();
+            // Each power is named, so that a later template cannot take more.
+            if (!facts.confined()
+                    && !List.of(options.at("/service/allow").asText().split(" *, *"))
+                            .containsAll(powers)) {
+                throw refusal(String.join(". ", inWords(needs))
+                        + ". That can give it control of its node; to accept it, add --set service.allow="
+                        + String.join(",", powers));
             }
             Site site = new Site(Optional.of(facts));
-            needs.forEach(caller.warnings());
+            inWords(needs).forEach(caller.warnings());
             compose.translate(id, options, site).warnings().forEach(caller.warnings());
             return new Rendering.Order(order.definition(), order.sourceUri(), options, order.appId(), site);
         } catch (ClientException e) {
@@ -101,21 +106,29 @@ public record Sites(
 
     private String notes(TemplatePackage compose) {
         try {
-            return String.join("\n", needs(compose, compose.id(null, null), null, Site.ASSUMED));
+            return String.join("\n", inWords(needs(compose, compose.id(null, null), null, Site.ASSUMED)));
         } catch (CosmosException e) {
             return e.error().message();
         }
     }
 
-    private List<String> needs(TemplatePackage compose, String id, @Nullable ObjectNode options, Site site) {
-        List<String> needs = new ArrayList<>();
+    /** The powers beyond the baseline, by the apps that need any. */
+    private Map<String, List<String>> needs(
+            TemplatePackage compose, String id, @Nullable ObjectNode options, Site site) {
+        Map<String, List<String>> needs = new TreeMap<>();
         AppChanges.apps(id, compose.render(id, options, site))
                 .forEach((app, json) -> AppChanges.parsed(app, json)
                         .map(beyondBaseline)
                         .filter(powers -> !powers.isEmpty())
-                        .ifPresent(powers -> needs.add(
-                                app + " needs more than the baseline policy allows: " + String.join(", ", powers))));
+                        .ifPresent(powers -> needs.put(app, powers)));
         return needs;
+    }
+
+    private static List<String> inWords(Map<String, List<String>> needs) {
+        return needs.entrySet().stream()
+                .map(app -> app.getKey() + " needs more than the baseline policy allows: "
+                        + String.join(", ", app.getValue()))
+                .toList();
     }
 
     /** The choice becomes an option, so that no update moves a host. */

@@ -11,6 +11,7 @@ import io.slipway.json.Json;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -23,12 +24,24 @@ final class TemplateOptions {
     static ObjectNode schema(String name, Template template) {
         ObjectNode schema = withName(name);
         option(
-                        schema,
-                        "service",
-                        "trusted",
-                        "boolean",
-                        "Accept what it needs beyond the baseline policy. In a team the policy decides.")
-                .put("default", false);
+                schema,
+                "service",
+                "allow",
+                "string",
+                "What it may have beyond the baseline policy, with commas. In a team the policy decides.");
+        if (!Address.of(template).isEmpty()) {
+            option(
+                    schema,
+                    "service",
+                    "login",
+                    "string",
+                    "Path of a secret with lines USER:PASSWORD, for which edge asks.");
+        }
+        for (String port : template.published()) {
+            option(schema, "ports", port, "integer", "The port to publish in its place; 0 for none.")
+                    .put("minimum", 0)
+                    .put("maximum", 65_535);
+        }
 
         for (Address address : Address.of(template)) {
             option(
@@ -74,7 +87,7 @@ final class TemplateOptions {
                     "string",
                     variable.mustBeSet() ? "Required." : literal ? "" : "By default " + variable.usual());
             option.set("type", Json.texts(List.of("string", "integer", "boolean")));
-            option.put("expected", "a text; put a number with a point in quotes");
+            option.put("expected", "a text; put a decimal number or JSON in quotes");
             if (literal && !variable.usual().isEmpty()) {
                 option.put("default", variable.usual());
             }
@@ -96,10 +109,11 @@ final class TemplateOptions {
                 .filter(Variable::isOption)
                 .map(Variable::name)
                 .collect(Collectors.joining("|", "^(", ")$"));
-        section(schema, "secrets")
-                .putObject("patternProperties")
-                .putObject(others)
-                .put("type", "string");
+        if (variables.stream().anyMatch(Variable::isOption)) {
+            ObjectNode section = section(schema, "secrets")
+                    .put("description", "Paths of secrets. Each variable of the section env can have one too.");
+            section.putObject("patternProperties").putObject(others).put("type", "string");
+        }
     }
 
     /** The one option that each template has. */
@@ -145,7 +159,9 @@ final class TemplateOptions {
                 values(options, "secrets", JsonNode::asText),
                 values(options, "hosts", JsonNode::asText),
                 values(options, "memory", JsonNode::asInt),
-                values(options, "volumes", JsonNode::asInt));
+                values(options, "volumes", JsonNode::asInt),
+                values(options, "ports", JsonNode::asInt),
+                Optional.of(options.at("/service/login").asText()).filter(path -> !path.isEmpty()));
     }
 
     private static <T> Map<String, T> values(JsonNode options, String section, Function<JsonNode, T> read) {

@@ -81,7 +81,9 @@ public record TemplatePackage(PackageDefinition definition, Template template) {
                         .replaceAll("\\$\\{\\w+:?-([^}]*)}", "$1")
                         .replaceFirst("@.*", ""))
                 .filter(image -> image.matches(".*:\\w[\\w.-]*"))
-                .map(image -> image.replaceFirst(".*:", "").replace('_', '-'))
+                .map(image -> image.replaceFirst(".*:", "")
+                        .replace('_', '-')
+                        .replaceFirst("([0-9a-f]{12})[0-9a-f]{20,}", "$1"))
                 .orElse("latest");
     }
 

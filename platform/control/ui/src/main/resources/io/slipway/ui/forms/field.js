@@ -1,8 +1,9 @@
 // Fields that edit parts of a JSON document and leave the rest of it as it is.
 //
 // A field has a `label`, a `path` and a `type`, and may have: `help`, `width`, `required`, `fallback` (the value while
-// it is not set), `keepEmpty`, `min`, `max`, `whole`, `options`, `write` (replaces the plain way to set it), and for
-// `items` the `fields` of an item, or a function of the item that returns them, and a `blank` one.
+// it is not set), `written` (that value is set too), `keepEmpty`, `min`, `max`, `whole`, `options`, `write` (replaces
+// the plain way to set it), and for `items` the `fields` of an item, or a function of the item that returns them, and a
+// `blank` one.
 // A `form` has the `document`, its `problems`, and `change`.
 import { html } from 'htm/preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
@@ -129,7 +130,8 @@ export function Field({ field, form }) {
   const value = own ?? field.fallback;
   const problems = problemsOf(field, form);
   const set = next => form.change(field.write ? field.write(form.document, next)
-    : withValue(form.document, field.path, 'fallback' in field && same(next, field.fallback) ? undefined : next));
+    : withValue(form.document, field.path,
+      'fallback' in field && !field.written && same(next, field.fallback) ? undefined : next));
   const notes = html`
     <div id="${id}-notes">
       ${problems.slice(0, 5).map(text => html`<small class="bad">${text}</small>`)}${field.help && html`<small>${field.help}</small>`}

@@ -152,7 +152,7 @@ export const jobSections = isNew => [
       items('Schedules', 'schedules',
         { id: 'default', cron: '0 3 * * *', timezone: Intl.DateTimeFormat().resolvedOptions().timeZone },
         [text('Name', 'id'), text('Cron', 'cron'), choice('Day fields', 'dayFields', ['EITHER', 'BOTH']),
-          text('Time zone', 'timezone'), check('On', 'enabled', { fallback: true })],
+          text('Time zone', 'timezone'), check('On', 'enabled', { fallback: true, written: true })],
         { help: 'Cron has minute, hour, day, month and weekday. If it names a day and a weekday, choose whether either '
           + 'or both must match. Without a schedule the job runs on request.' }),
     ].filter(Boolean),

@@ -159,7 +159,10 @@ function Form({ id }) {
     const { data: job, version } = id ? await exchange('GET', `${api(id)}?embed=schedules`) : { data: blank };
     return { base: { ...job, schedules: (job.schedules ?? []).map(({ nextRunAt, nextRuns, ...schedule }) => schedule) }, version };
   };
-  const save = async ({ definition }, { version }) => {
+  const save = async ({ definition: edited }, { base, version }) => {
+    // A text that does not say whether a schedule is on leaves it as it is.
+    const kept = one => ({ enabled: base.schedules.find(other => other.id === one.id)?.enabled, ...one });
+    const definition = { ...edited, schedules: edited.schedules?.map(kept) };
     const job = await (id ? send('PUT', `/v0/scheduled-jobs/${encodeURIComponent(id)}`, definition, ifStill(version ?? 'unknown'))
       : send('POST', '/v0/scheduled-jobs', definition));
     announce(`Saved ${job.id}.`);

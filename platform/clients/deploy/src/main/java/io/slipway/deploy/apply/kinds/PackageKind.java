@@ -228,9 +228,10 @@ final class PackageKind extends ObjectKind {
 
     private Json withName(Step step) {
         Json options = step.after().get(OPTIONS);
-        boolean named = described(step.object(), step.after())
-                .at("config", "properties", "service", "properties", "name")
-                .isObject();
+        Json schema = keepsDefinition(step)
+                ? schemas.apply(step.object().id())
+                : described(step.object(), step.after()).get("config");
+        boolean named = schema.at("properties", "service", "properties", "name").isObject();
         return named && options.at("service", "name").isMissing()
                 ? new FieldPath(List.copyOf(NAME))
                         .set(options, Json.of(step.object().id().substring(1)))
@@ -246,9 +247,18 @@ final class PackageKind extends ObjectKind {
                 step.object().id());
     }
 
+    /** Whether the installed definition stays, whose version no repository may have any more. */
+    private static boolean keepsDefinition(Step step) {
+        return step.action() == Step.Action.UPDATE && !step.changes("version");
+    }
+
     private Json rendered(Step step) {
-        Packages.Installation order = order(step);
-        return explained(step.object(), () -> renderings.apply(order));
+        return (keepsDefinition(step) ? planned(step) : Optional.<Packages.Planned>empty())
+                .map(Packages.Planned::definition)
+                .orElseGet(() -> {
+                    Packages.Installation order = order(step);
+                    return explained(step.object(), () -> renderings.apply(order));
+                });
     }
 
     @Override
