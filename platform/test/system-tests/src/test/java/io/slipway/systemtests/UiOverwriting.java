@@ -83,6 +83,12 @@ abstract class UiOverwriting extends UiPart {
         ui.confirm("Merge and go on editing");
         seesNotice("Saved twice", () -> ui.click("Save"));
         assertThat(slipway.json("/v1/jobs/twice").toString()).contains("theirs", "\"cmd\":\"false\"");
+
+        ui.click("Edit");
+        text.fill("id: /twice\ncmd: date\ncpus: 0.1\nmem: 32\nschedules: [{id: spare, cron: '0 5 * * *'}]");
+        ui.click("Save");
+        ui.sees("0 5 * * *");
+        ui.sees("Resume schedule");
         send("DELETE", "/v1/jobs/twice", "");
     }
 
