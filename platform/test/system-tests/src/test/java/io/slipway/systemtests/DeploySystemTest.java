@@ -202,7 +202,7 @@ class DeploySystemTest {
 
         String output = Files.readString(folder.resolve("aborted.log"));
         assertThat(aborted.exitCode()).as(output).isEqualTo(143);
-        assertThat(output).contains("this command was interrupted: deployment").contains("is being rolled back");
+        assertThat(output).contains("this command was interrupted: release").contains("is being rolled back");
         Slipway.await("the version before to be back", Duration.ofSeconds(30), () -> {
             JsonNode app = slipway.json("/v2/apps/patient").path("app");
             return app.path("cpus").asDouble() < 1 && app.path("deployments").isEmpty() ? app : null;
