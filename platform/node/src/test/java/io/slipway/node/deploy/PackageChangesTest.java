@@ -246,7 +246,7 @@ class PackageChangesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         package install pair --app-id @                      | already installed
-        package install pair --app-id @/web                  | already installed
+        package install pair --app-id @/web                  | not by a package
         package install kafka --app-id @                     | already
         package update pair --app-id @ --set web.kind=b      | cannot be changed
         package update pair --app-id @ --set web.cpus=-1     | cpus

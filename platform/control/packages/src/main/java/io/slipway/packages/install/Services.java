@@ -56,9 +56,9 @@ public final class Services {
                                 ? CosmosError.alreadyInstalled()
                                 : CosmosError.of(
                                                 "GroupInUse",
-                                                "The group " + id
-                                                        + " exists, and is no package. Choose another id, or run"
-                                                        + " 'slipway group remove "
+                                                "The id " + id
+                                                        + " is in use, not by a package. Choose another, or for a"
+                                                        + " group run 'slipway group remove "
                                                         + id + "'")
                                         .withStatus(409));
     }
